@@ -30,20 +30,7 @@ from supportable.evidence.plain_values import Answers, with_answers
 from supportable.evidence.system_arguments import System, as_reading
 from supportable.facts.schema import deployment_schema
 from supportable.facts.vocabulary import added_vocabularies, use_only
-from supportable.files.arguments import (
-    Paths,
-    Texts,
-    as_day,
-    as_integer,
-    as_mapping,
-    as_optional_text,
-    as_path,
-    as_paths,
-    as_text,
-    as_texts,
-    require_type,
-    wrong_type,
-)
+from supportable.files import arguments
 from supportable.files.cache import cache_folder
 from supportable.lookup.coverage import Coverage, coverage_of
 from supportable.lookup.fields import FoundField, find_fields
@@ -112,11 +99,11 @@ class Advice(NamedTuple):
     def render(self, form: str = "text", *, width: int = 80, full: bool = False) -> str:
         """Return the report as text, json, markdown, html, sarif or junit; `full` adds the rule-by-rule details."""
         with use_only(self.judgement.vocabularies):
-            return render(self.judgement, as_text("form", form), width=as_integer("width", width), full=full)
+            return render(self.judgement, arguments.as_text("form", form), width=arguments.as_integer("width", width), full=full)
 
     def deployment_file(self, file: str | Path = "cluster.yaml") -> str:
         """Return a deployment file (YAML) of what is known, with the questions that are left as comments; `file` is its name."""
-        file = as_path("file", file)
+        file = arguments.as_path("file", file)
         with use_only(self.judgement.vocabularies):
             return write_starter_file(
                 self.judgement.deployment, questions_for_file(self.judgement), file, partial=True, conditions=self.answer.assumed
@@ -129,8 +116,8 @@ class Advice(NamedTuple):
 class Advisor:
     """Answers using the installed policies, their updates, and your own `packs` folders. Create one and reuse it."""
 
-    def __init__(self, *, packs: Paths = ()) -> None:
-        own_folders = as_paths("packs", packs)
+    def __init__(self, *, packs: arguments.Paths = ()) -> None:
+        own_folders = arguments.as_paths("packs", packs)
         updated_folders = updated_packs(updates_folder(os.environ), own_folders)
         self._question = PolicyQuery(packs=(*updated_folders, *own_folders), cache=cache_folder(os.environ))
         self._scope = open_scope(self._question.packs)
@@ -146,7 +133,7 @@ class Advisor:
         answers: Answers | None = None,
         as_of: str | date | None = None,
         known: str | date | None = None,
-        issuers: Texts = (),
+        issuers: arguments.Texts = (),
         rule: int | str | None = None,
     ) -> Advice:
         """Answer a question in plain words; `answer.kind` says whether with a verdict, the closest rules or a support procedure.
@@ -155,10 +142,10 @@ class Advisor:
         the words name another; `known` is the publication cut-off (both today by default). `issuers` limits the vendors. `rule`
         requests a verdict on one rule: its number in `answer.passages`, counted from 1, or its id.
         """
-        words = as_text("words", words)
-        issuers = as_texts("issuers", issuers)
+        words = arguments.as_text("words", words)
+        issuers = arguments.as_texts("issuers", issuers)
         if rule is not None and not isinstance(rule, (int, str)):
-            raise wrong_type("rule", rule, "the number or the id of a rule")
+            raise arguments.wrong_type("rule", rule, "the number or the id of a rule")
         with self.scope():
             question, answers = self.question(as_of, known), _as_answers(answers)
             index = self._index
@@ -187,9 +174,9 @@ class Advisor:
         """
         from supportable.case.advice.advice import advise
 
-        demand = as_text("demand", demand)
-        issuer = as_optional_text("issuer", issuer)
-        ticket = as_optional_text("ticket", ticket)
+        demand = arguments.as_text("demand", demand)
+        issuer = arguments.as_optional_text("issuer", issuer)
+        ticket = arguments.as_optional_text("ticket", ticket)
         with self.scope():
             question = self.question(as_of, known)
             subject, reading = as_component(component, kind, maker), read_described(system, question)
@@ -209,7 +196,7 @@ class Advisor:
         """Say what a vendor's support may and may not do, with a row for each kind of demand. The arguments are those of `advise`."""
         from supportable.case.advice.table import make_table
 
-        issuer = as_optional_text("issuer", issuer)
+        issuer = arguments.as_optional_text("issuer", issuer)
         with self.scope():
             question = self.question(as_of, known)
             subject, reading = as_component(component, kind, maker), read_described(system, question)
@@ -223,13 +210,13 @@ class Advisor:
         limit: int = 10,
         as_of: str | date | None = None,
         known: str | date | None = None,
-        issuers: Texts = (),
+        issuers: arguments.Texts = (),
     ) -> tuple[Rule, ...]:
         """Return up to `limit` rules for any text, best first; those for a `product` rank higher. The rest is as for `ask`."""
-        words = as_text("words", words)
-        product = as_optional_text("product", product)
-        limit = as_integer("limit", limit)
-        issuers = as_texts("issuers", issuers)
+        words = arguments.as_text("words", words)
+        product = arguments.as_optional_text("product", product)
+        limit = arguments.as_integer("limit", limit)
+        issuers = arguments.as_texts("issuers", issuers)
         with self.scope():
             question = self.question(as_of, known)
             vendors = {pack.pack.issuer for pack in select_issuers(self.packs(question), issuers)} if issuers else ()
@@ -242,16 +229,16 @@ class Advisor:
         answers: Answers | None = None,
         as_of: str | date | None = None,
         known: str | date | None = None,
-        issuers: Texts = (),
-        focus: Texts = (),
+        issuers: arguments.Texts = (),
+        focus: arguments.Texts = (),
     ) -> Advice:
         """Check evidence at one path or several, plain values in the form of a deployment file, a deployment, or a reading.
 
         `focus` names fields, groups of fields, topics or rules for a separate verdict in `Advice.focus`; the answer stays the same. The
         other arguments are as for `ask`. Waivers in the evidence are applied.
         """
-        issuers = as_texts("issuers", issuers)
-        focus = as_texts("focus", focus)
+        issuers = arguments.as_texts("issuers", issuers)
+        focus = arguments.as_texts("focus", focus)
         with self.scope():
             question = self.question(as_of, known)
             answers = _as_answers(answers)
@@ -264,11 +251,13 @@ class Advisor:
     def rule(self, rule_id: str, *, product: str = "", as_of: str | date | None = None, known: str | date | None = None) -> RuleDetails:
         """Return a rule with its source and conditions; with a `product`, only the rows of its tables about that."""
         with self.scope():
-            return rule_details(as_text("rule_id", rule_id), self._catalogue(), self.question(as_of, known), self._product(product))
+            return rule_details(
+                arguments.as_text("rule_id", rule_id), self._catalogue(), self.question(as_of, known), self._product(product)
+            )
 
     def fields(self, words: str, *, product: str = "", limit: int = 10) -> tuple[FoundField, ...]:
         """Return the fields and topics that can express something, best first; those that the rules for a `product` read rank higher."""
-        limit = as_integer("limit", limit)
+        limit = arguments.as_integer("limit", limit)
         with self.scope():
             closest = self.search(words, product=product, limit=3)
             return tuple(find_fields(words, self._catalogue(), closest, self._product(product), limit=limit))
@@ -288,10 +277,10 @@ class Advisor:
         known: str | date | None = None,
     ) -> Versions:
         """Return the rules and rows on a release's life cycle and compatibility, optionally with one other product."""
-        product = as_text("product", product)
-        together_with = as_optional_text("together_with", together_with)
+        product = arguments.as_text("product", product)
+        together_with = arguments.as_optional_text("together_with", together_with)
         if not isinstance(release, float):
-            release = as_optional_text("release", release)
+            release = arguments.as_optional_text("release", release)
         with self.scope():
             question, catalogue = self.question(as_of, known), self._catalogue()
             texts = (f"{product} {release}".strip(), *([together_with] if together_with else []))
@@ -303,7 +292,7 @@ class Advisor:
         With `about`, only the missing documents that mention one of these words are returned.
         """
         with self.scope():
-            return coverage_of(self._catalogue(), self._product(product), as_optional_text("about", about))
+            return coverage_of(self._catalogue(), self._product(product), arguments.as_optional_text("about", about))
 
     def scope(self) -> AbstractContextManager[None]:
         """Return a context in which functions such as `read_files` know only this advisor's packs."""
@@ -313,11 +302,13 @@ class Advisor:
         """Return this advisor's packs and dates in the form that plans and cases take."""
         today = time.strftime("%Y-%m-%d")
         now = "" if as_of else time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-        return self._question._replace(as_of=as_day("as_of", as_of, today), known=as_day("known", known, today), now=now)
+        return self._question._replace(
+            as_of=arguments.as_day("as_of", as_of, today), known=arguments.as_day("known", known, today), now=now
+        )
 
     def packs(self, question: PolicyQuery) -> list[Compiled]:
         """Return the compiled packs for the dates of a `question`. They are shared and must not be modified."""
-        require_type("question", question, PolicyQuery, "the result of `Advisor.question`")
+        arguments.require_type("question", question, PolicyQuery, "the result of `Advisor.question`")
         with self._lock, self.scope():
             return self._compile_packs(question._replace(now=""))
 
@@ -328,7 +319,7 @@ class Advisor:
             return self._rule_catalogue
 
     def _product(self, text: str) -> NamedProduct | None:
-        text = as_optional_text("product", text)
+        text = arguments.as_optional_text("product", text)
         return find_named_product(text, self._catalogue()) if text.strip() else None
 
     def __repr__(self) -> str:
@@ -342,7 +333,7 @@ def _advice(judgement: Judgement, answers: Answers) -> Advice:
 
 
 def _as_answers(answers: Answers | None) -> Answers:
-    return as_mapping("answers", answers or {})
+    return arguments.as_mapping("answers", answers or {})
 
 
 def read_described(system: System, question: PolicyQuery) -> Reading:
@@ -356,7 +347,7 @@ def as_component(component: str, kind: str, maker: str) -> Component | str:
     """Return a third-party product that the arguments describe, or only its name."""
     from supportable.case.duties.new_facts import component_given
 
-    component = as_optional_text("component", component)
-    kind = as_optional_text("kind", kind)
-    maker = as_optional_text("maker", maker)
+    component = arguments.as_optional_text("component", component)
+    kind = arguments.as_optional_text("kind", kind)
+    maker = arguments.as_optional_text("maker", maker)
     return component_given(component, kind, maker) if kind or maker else component

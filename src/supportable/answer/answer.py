@@ -3,29 +3,10 @@
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from supportable.answer import parts
 from supportable.answer.caveats import End, HalfUpgraded
 from supportable.answer.groups import Group, group_for, is_soon
 from supportable.answer.next_step import NextStep
-from supportable.answer.parts import (
-    ApartFromEnd,
-    AskedDemand,
-    Assumption,
-    ComponentNote,
-    EndPage,
-    EvidenceNotes,
-    InHeadline,
-    InstalledPrograms,
-    NotChecked,
-    OpenQuestion,
-    Passage,
-    PassedCheck,
-    Precedence,
-    Rule,
-    UnderstoodPhrase,
-    UpdateLevel,
-    list_requirements,
-    list_situations,
-)
 from supportable.answer.problem import Problem, depends_on_purchase, group_alike, needs_action
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, ONE_SYSTEM, RULES, SUPPORTED, VERDICT, ReplyKind, Status, Subject
@@ -47,13 +28,13 @@ def describe_release_end(release: str) -> str:
 class TypedWords(NamedTuple):
     """How the words and values that the user typed were read."""
 
-    understood: tuple[UnderstoodPhrase, ...] = ()
+    understood: tuple[parts.UnderstoodPhrase, ...] = ()
     not_understood: tuple[str, ...] = ()
     ambiguous: tuple[str, ...] = ()
     """Those of `not_understood` that could stand for several things."""
     warnings: tuple[str, ...] = ()
     """Why a stated fact may not be that of the running system."""
-    not_checked: tuple[NotChecked, ...] = ()
+    not_checked: tuple[parts.NotChecked, ...] = ()
     acceptable: tuple[str, ...] = ()
     """The names to add to `accept_unchecked` for an answer without the unread statements and uncovered features."""
     is_partly_read: bool = False
@@ -101,7 +82,7 @@ class Outlook(NamedTuple):
     """The release whose support ends on `Answer.until`; empty if something else ends then."""
     deadlines: tuple[End, ...] = ()
     """The ends, the earliest first. A system that needs action has only that of `Answer.until`."""
-    end_pages: tuple[EndPage, ...] = ()
+    end_pages: tuple[parts.EndPage, ...] = ()
     end_clauses: tuple[str, ...] = ()
     """The ids of the rules that give the ends."""
     bought_offers: tuple[str, ...] = ()
@@ -175,12 +156,12 @@ class Answer(NamedTuple):
     """Who supports what: a row for each product, from the application down."""
 
     # The lines below the headline.
-    in_headline: InHeadline = InHeadline()
+    in_headline: parts.InHeadline = parts.InHeadline()
     notes: tuple[str, ...] = ()
     """Sentences that qualify the headline."""
     remarks: Remarks = Remarks()
     list_remarks: ListRemarks = ListRemarks()
-    apart_from_end: ApartFromEnd | None = None
+    apart_from_end: parts.ApartFromEnd | None = None
     apart_from_limits: "Answer | None" = None
     """Where a check found limited support, the answer without the findings that limit it."""
     no_cluster_found: bool = False
@@ -188,13 +169,13 @@ class Answer(NamedTuple):
 
     # What the rules found.
     findings: tuple[Problem, ...] = ()
-    fine: tuple[PassedCheck, ...] = ()
+    fine: tuple[parts.PassedCheck, ...] = ()
     forbidden_elsewhere: tuple[tuple[Problem, ...], ...] = ()
     """For each setting that only other systems' vendors have a rule on, and all forbid: what each of them would find."""
-    third_party: tuple[ComponentNote, ...] = ()
-    advice: tuple[Passage, ...] = ()
+    third_party: tuple[parts.ComponentNote, ...] = ()
+    advice: tuple[parts.Passage, ...] = ()
     """Recommendations that the deployment is known not to follow."""
-    contradictions: tuple[Precedence, ...] = ()
+    contradictions: tuple[parts.Precedence, ...] = ()
 
     # What lies ahead.
     until: str | None = None
@@ -202,17 +183,17 @@ class Answer(NamedTuple):
     outlook: Outlook = Outlook()
     next_steps: tuple[NextStep, ...] = ()
     half_upgraded: HalfUpgraded | None = None
-    update_level: UpdateLevel | None = None
+    update_level: parts.UpdateLevel | None = None
 
     # What is not known.
-    questions: tuple[OpenQuestion, ...] = ()
-    assumed: tuple[Assumption, ...] = ()
+    questions: tuple[parts.OpenQuestion, ...] = ()
+    assumed: tuple[parts.Assumption, ...] = ()
     traps: tuple[str, ...] = ()
     """Of a supported system, what was assumed about the things that most often end support."""
     pitfall_faults: tuple[Choice, ...] = ()
     """The bad cases of the `traps`, which an interview offers."""
     not_covered: tuple[str, ...] = ()
-    silent: tuple[Passage, ...] = ()
+    silent: tuple[parts.Passage, ...] = ()
     """Clauses about an uncovered point whose documents do not address this deployment."""
     looked_for: tuple[str, ...] = ()
     """Documents that would answer what is not covered, and could not be found or read."""
@@ -224,24 +205,24 @@ class Answer(NamedTuple):
     """The words, keys, components and features that were not read or not checked, except those that the headline quotes."""
     not_judged: tuple[str, ...] = ()
     """The stated fields and topics that no rule for this system reads."""
-    installed: InstalledPrograms = InstalledPrograms()
+    installed: parts.InstalledPrograms = parts.InstalledPrograms()
 
     # What was read.
     typed_words: TypedWords = TypedWords()
-    evidence: EvidenceNotes = EvidenceNotes()
+    evidence: parts.EvidenceNotes = parts.EvidenceNotes()
     policy_data: PolicyDataAge = PolicyDataAge()
 
     # The reply to a question in words.
     kind: ReplyKind = VERDICT
-    passages: tuple[Rule, ...] = ()
+    passages: tuple[parts.Rule, ...] = ()
     """The rules closest to the question, best first."""
-    more_rules: tuple[Rule, ...] = ()
+    more_rules: tuple[parts.Rule, ...] = ()
     """The other rules of the procedure or of the document that was asked about, in the document's order."""
     asked_about: str | None = None
     """The clause of `passages` that a verdict shows first, because the question is about it."""
     only_rule: str | None = None
     """The clause that the status is about, where one rule alone was checked."""
-    demand: AskedDemand | None = None
+    demand: parts.AskedDemand | None = None
     """The demand of support that the question is about. The headline and the `notes` are then the advice on it."""
     ask_without: str = ""
     """The question without the words that withhold its verdict, if the user may leave them out."""
@@ -260,7 +241,7 @@ class Answer(NamedTuple):
         return self._replace(certainty=certainty, decided_group=Group.UNKNOWN, notes=notes)
 
     @property
-    def understood(self) -> tuple[UnderstoodPhrase, ...]:
+    def understood(self) -> tuple[parts.UnderstoodPhrase, ...]:
         """How typed words were interpreted."""
         return self.typed_words.understood
 
@@ -284,7 +265,7 @@ class Answer(NamedTuple):
         return tuple(finding for finding in self.findings if not any(map(finding.is_earlier_phase_of, self.findings)))
 
     @property
-    def shown_passages(self) -> tuple[Rule, ...]:
+    def shown_passages(self) -> tuple[parts.Rule, ...]:
         """The rules that people are shown. Beside a verdict, rules that were found for unrecognised words are mostly irrelevant."""
         # Beside a problem, a rule leads only if it is the point of a question.
         is_asked = self.only_rule or (self.asked_about and self.needs_action)
@@ -312,7 +293,7 @@ class Answer(NamedTuple):
         return self.until is not None and self.status not in (NOT_SUPPORTED, LIMITED)
 
     @property
-    def other_checks(self) -> tuple[PassedCheck, ...]:
+    def other_checks(self) -> tuple[parts.PassedCheck, ...]:
         """The passed checks that the stack does not show: features, waivers and purchased offers."""
         checks = self.fine
         if self.stack or self.in_headline.asked_date:
@@ -326,7 +307,7 @@ class Answer(NamedTuple):
         return tuple(shown)
 
     @property
-    def other_advice(self) -> tuple[Passage, ...]:
+    def other_advice(self) -> tuple[parts.Passage, ...]:
         """The advice without a document's grade for a third-party component, which the note on that component already gives."""
         documents = {note.address for note in self.third_party}
         return tuple(advice for advice in self.advice if advice.is_recommendation or advice.address not in documents)
@@ -364,12 +345,12 @@ class Answer(NamedTuple):
     @property
     def requirements(self) -> tuple[str, ...]:
         """The conditions of "supported, if ...", without which support is lost."""
-        return list_requirements(self.assumed) if self.status == SUPPORTED else ()
+        return parts.list_requirements(self.assumed) if self.status == SUPPORTED else ()
 
     @property
     def situations(self) -> tuple[str, ...]:
         """The conditions of "supported, assuming ...". In another situation other rules apply, which may be met as well."""
-        return list_situations(self.assumed) if self.status == SUPPORTED else ()
+        return parts.list_situations(self.assumed) if self.status == SUPPORTED else ()
 
     @property
     def conditions_in_words(self) -> str:

@@ -6,22 +6,12 @@ It has no headline and no note. Only the items of its lists, such as a problem o
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple, TypeAlias
 
+from supportable.answer import parts
 from supportable.answer.answer import PolicyDataAge, TypedWords
 from supportable.answer.caveats import Caveats, End, LoneMachine
 from supportable.answer.groups import Group, group_for, is_soon
 from supportable.answer.next_step import NextStep
 from supportable.answer.partial_result import PartialResult
-from supportable.answer.parts import (
-    Assumption,
-    ComponentNote,
-    EvidenceNotes,
-    InstalledPrograms,
-    OpenQuestion,
-    Passage,
-    PassedCheck,
-    Precedence,
-    UpdateLevel,
-)
 from supportable.answer.problem import Problem, depends_on_purchase, needs_action
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import ONE_SYSTEM, OPEN, SUPPORTED, Status, Subject
@@ -37,28 +27,28 @@ if TYPE_CHECKING:
 class Details(NamedTuple):
     """What only the answer for a single system shows. Most fields are copied to the `Answer`, which explains them."""
 
-    third_party: tuple[ComponentNote, ...] = ()
-    advice: tuple[Passage, ...] = ()
+    third_party: tuple[parts.ComponentNote, ...] = ()
+    advice: tuple[parts.Passage, ...] = ()
     not_judged: tuple[str, ...] = ()
     pitfalls: Mapping[str, Choice | None] = {}
     """For each common mistake: the text that assumes it was not made, and the choice that says it was."""
-    contradictions: tuple[Precedence, ...] = ()
-    inconclusive_clauses: tuple[Passage, ...] = ()
+    contradictions: tuple[parts.Precedence, ...] = ()
+    inconclusive_clauses: tuple[parts.Passage, ...] = ()
     looked_for: tuple[str, ...] = ()
     found: str = ""
-    update_level: UpdateLevel | None = None
+    update_level: parts.UpdateLevel | None = None
     from_evidence: bool = False
-    if_cluster_software: ComponentNote | None = None
+    if_cluster_software: parts.ComponentNote | None = None
     """The note on what applies if an unrecognised name is the cluster software."""
     unjudged_values: Mapping[str, str] = {}
     """The values of `not_judged`, by their names."""
-    installed: InstalledPrograms = InstalledPrograms()
+    installed: parts.InstalledPrograms = parts.InstalledPrograms()
 
 
 class Guess(NamedTuple):
     """A question that asks to confirm what the evidence only suggests, and the decision if it is confirmed."""
 
-    question: OpenQuestion
+    question: parts.OpenQuestion
     then: "Decision"
     system: str = ""
     """The name of the operating system, if that is what was guessed."""
@@ -86,7 +76,7 @@ class Decision(NamedTuple):
     problems: tuple[Problem, ...] = ()
     """Those that decide the status come first. They are sorted again for display."""
     forbidden_elsewhere: tuple[tuple[Problem, ...], ...] = ()
-    passed_checks: tuple[PassedCheck, ...] = ()
+    passed_checks: tuple[parts.PassedCheck, ...] = ()
     ends: tuple[End, ...] = ()
     """The ends that lie ahead, the earliest first."""
     expiry: End | None = None
@@ -96,8 +86,8 @@ class Decision(NamedTuple):
     """Where a life cycle has ended, what the other rules say."""
     apart_from_limits: "Decision | None" = None
     """Where support is limited, the decision without the findings that limit it."""
-    assumed: tuple[Assumption, ...] = ()
-    questions: tuple[OpenQuestion, ...] = ()
+    assumed: tuple[parts.Assumption, ...] = ()
+    questions: tuple[parts.OpenQuestion, ...] = ()
     guesses: tuple[Guess, ...] = ()
     gaps: tuple[str, ...] = ()
     """The points on which a rule is required, but none applies."""
@@ -112,7 +102,7 @@ class Decision(NamedTuple):
     """Set for a machine in support that is not known to be in a cluster."""
     no_cluster_found: bool = False
     caveats: Caveats = Caveats()
-    evidence: EvidenceNotes = EvidenceNotes()
+    evidence: parts.EvidenceNotes = parts.EvidenceNotes()
     typed_words: TypedWords = TypedWords()
     policy_data: PolicyDataAge = PolicyDataAge()
     details: Details = Details()
@@ -120,7 +110,7 @@ class Decision(NamedTuple):
     about: Subject = ONE_SYSTEM
     headline_subject: "HeadlineSubject | None" = None
     """What the headline is about, where that is not simply the status of one system."""
-    asked_advice: Passage | None = None
+    asked_advice: parts.Passage | None = None
     """An unmet recommendation on what a question is about."""
     asks_about_condition: bool = False
     """Whether the first of the assumed requirements is what a question is about."""

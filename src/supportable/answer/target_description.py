@@ -9,21 +9,12 @@ product that has to change, and its companions are those of other products. A co
 
 from collections.abc import Sequence
 
+from supportable.answer import target_trials
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.next_step import BY_EFFORT, Leg, Target
 from supportable.answer.problems.failures import Failure, problem_of
-from supportable.answer.target_trials import (
-    IN_PLACE,
-    PRODUCT_FIELDS,
-    Proposal,
-    ReleaseMove,
-    ReleaseTrial,
-    TrialRunner,
-    facts_of,
-    find_path_for,
-)
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import (
@@ -44,18 +35,18 @@ from supportable.upgrades.releases import RELEASE_FIELD_OF, name_level
 from supportable.upgrades.upgrade_paths import is_path_confirmed, view_after
 
 _RELEASE_FIELDS = frozenset(
-    {*PRODUCT_FIELDS, *RELEASE_FIELD_OF, "workload.version", WORKLOAD_PRODUCT, CLUSTER_SOFTWARE, NODES, HYPERVISOR, CLOUD}
+    {*target_trials.PRODUCT_FIELDS, *RELEASE_FIELD_OF, "workload.version", WORKLOAD_PRODUCT, CLUSTER_SOFTWARE, NODES, HYPERVISOR, CLOUD}
 )
 """A rule that reads only these fields is about nothing but which releases run together."""
 
 
 def describe_target(
-    trial: ReleaseTrial,
+    trial: target_trials.ReleaseTrial,
     nodes: Sequence[KnownValues],
     *,
     today: RuleEvaluation,
-    application_first: ReleaseMove | None,
-    on_present_hosts: TrialRunner | None,
+    application_first: target_trials.ReleaseMove | None,
+    on_present_hosts: target_trials.TrialRunner | None,
 ) -> Target:
     """Describe a trial as the target of some nodes.
 
@@ -79,7 +70,7 @@ def describe_target(
         stops += [leg.name for leg in path_legs[:-1]]
     prerequisites = [prerequisite for path in paths for prerequisite in path.prerequisites]
     purchases = [prerequisite.purchase for prerequisite in prerequisites if prerequisite.purchase]
-    is_confirmed = method not in IN_PLACE or all(is_path_confirmed(nodes[0], path) for path in paths)
+    is_confirmed = method not in target_trials.IN_PLACE or all(is_path_confirmed(nodes[0], path) for path in paths)
     return Target(
         release=proposal.main.successor.name,
         until=None if trial.until == NO_DATE else trial.until,
@@ -99,27 +90,31 @@ def describe_target(
     )
 
 
-def _find_path_of_each_move(trial: ReleaseTrial, nodes: Sequence[KnownValues], *, new_cluster: bool = False) -> list[HopChain]:
+def _find_path_of_each_move(
+    trial: target_trials.ReleaseTrial, nodes: Sequence[KnownValues], *, new_cluster: bool = False
+) -> list[HopChain]:
     """Return an upgrade path for each move, that of the main move first. Each has the other moves as its goal."""
     moves = trial.proposal.moves
     paths = []
     for index, move in enumerate(moves):
         others = (*moves[index + 1 :], *moves[:index])
-        paths.append(find_path_for(trial.before, nodes, Proposal(move, others), new_cluster=new_cluster))
+        paths.append(target_trials.find_path_for(trial.before, nodes, target_trials.Proposal(move, others), new_cluster=new_cluster))
     return paths
 
 
-def _choose_method(trial: ReleaseTrial, paths: Sequence[HopChain], node: KnownValues, application_first: ReleaseMove | None) -> Method:
+def _choose_method(
+    trial: target_trials.ReleaseTrial, paths: Sequence[HopChain], node: KnownValues, application_first: target_trials.ReleaseMove | None
+) -> Method:
     """Return the method of the hardest hop on the paths, or a new cluster if no order in place is known to work."""
     proposal = trial.proposal
     hardest = max((hop.method for path in paths for hop in path.hops), key=BY_EFFORT.index, default=Method.UNKNOWN)
     moves_os_and_application = {OS_RELEASE, WORKLOAD_RELEASE} <= proposal.facts.keys()
-    application_can_go_first = hardest in IN_PLACE and application_first in proposal.moves
+    application_can_go_first = hardest in target_trials.IN_PLACE and application_first in proposal.moves
     if moves_os_and_application and not application_can_go_first:
         return Method.NEW_CLUSTER
     if proposal.main.field == OS_RELEASE:
         main_path = paths[0]
-        node_with_companions = {**node, **facts_of(proposal.companions)}
+        node_with_companions = {**node, **target_trials.facts_of(proposal.companions)}
         if _passes_omitted_pair(main_path, node_with_companions, trial.before):
             return Method.NEW_CLUSTER
     return hardest
@@ -151,7 +146,7 @@ def _list_legs(path: HopChain, node: KnownValues) -> list[Leg]:
     return legs
 
 
-def _list_fixed_rules(trial: ReleaseTrial, today: RuleEvaluation) -> tuple[str, ...]:
+def _list_fixed_rules(trial: target_trials.ReleaseTrial, today: RuleEvaluation) -> tuple[str, ...]:
     """Return the ids of the rules that fail today, and that the new releases fix."""
     if trial.conflicts or trial.is_omitted:
         return ()
@@ -160,7 +155,7 @@ def _list_fixed_rules(trial: ReleaseTrial, today: RuleEvaluation) -> tuple[str, 
     return tuple(rule.clause.id for rule in no_longer_failing if _is_fixed_by_upgrade(rule, trial))
 
 
-def _is_fixed_by_upgrade(rule: ClauseOutcome, trial: ReleaseTrial) -> bool:
+def _is_fixed_by_upgrade(rule: ClauseOutcome, trial: target_trials.ReleaseTrial) -> bool:
     """Return whether a rule that no longer fails asked for another release.
 
     Any other may be merely escaped, as a rule on shared disks is by a move to hosts whose guide is not known.
@@ -168,14 +163,14 @@ def _is_fixed_by_upgrade(rule: ClauseOutcome, trial: ReleaseTrial) -> bool:
     read_fields = rule.required or frozenset(rule.fields)
     if not read_fields <= _RELEASE_FIELDS:
         return False
-    products = {RELEASE_FIELD_OF.get(field, field) for field in read_fields}.intersection(PRODUCT_FIELDS)
+    products = {RELEASE_FIELD_OF.get(field, field) for field in read_fields}.intersection(target_trials.PRODUCT_FIELDS)
     if products.isdisjoint(trial.proposal.fields):
         return False
     # A table of two products may be silent on the new pair.
     return len(products) == 1 or trial.fits
 
 
-def _needs_newer_hosts(trial: ReleaseTrial, on_present_hosts: TrialRunner | None) -> bool:
+def _needs_newer_hosts(trial: target_trials.ReleaseTrial, on_present_hosts: target_trials.TrialRunner | None) -> bool:
     """Return whether the same moves meet more obstacles on the present hosts, and their hypervisor is among these."""
     if on_present_hosts is None or HYPERVISOR_VERSION in trial.proposal.fields:
         return False

@@ -37,21 +37,8 @@ from supportable.browser.views import (
 )
 from supportable.errors import SupportableError
 from supportable.evidence.plain_values import Answers
+from supportable.serve.use_cases import questions
 from supportable.serve.use_cases.intake import has_facts
-from supportable.serve.use_cases.questions import (
-    ANSWERS,
-    AS_OF,
-    FIELD,
-    FREE_TEXT_ANSWER,
-    OUTPUT,
-    RULE,
-    TICK_BOXES,
-    VALUE,
-    answers_of,
-    read_pasted_output,
-    typed_answer,
-    with_later_answers,
-)
 from supportable.serve.views.planned_change import PLANNED
 from supportable.serve.views.templates import environment
 from supportable.serve.web.inputs import Input, check_inputs, label_choices
@@ -70,17 +57,17 @@ class SavedFile(StrEnum):
 _SCREEN_INPUTS = (
     Input("view", "View", choices=label_choices(list(View)), default=View.ANSWER),
     Input("part", "Part of the box"),
-    ANSWERS,
-    RULE,
+    questions.ANSWERS,
+    questions.RULE,
 )
 """The inputs that say what was on the screen; they are all that remains of a form with a mistake."""
 _INPUTS = (
     *_SCREEN_INPUTS,
-    *TICK_BOXES,
-    FREE_TEXT_ANSWER,
-    FIELD,
-    VALUE,
-    OUTPUT,
+    *questions.TICK_BOXES,
+    questions.FREE_TEXT_ANSWER,
+    questions.FIELD,
+    questions.VALUE,
+    questions.OUTPUT,
     PLANNED,
     *PLAN_INPUTS,
     *DEMAND_INPUTS,
@@ -121,7 +108,7 @@ class Session:
 
     def _subject_of(self, box: Mapping[str, Any], read: Callable[[int], bytes | None]) -> BoxContent:
         if box["number"] != self._box_number:
-            as_of = check_inputs(box, (AS_OF,), strict=False)["as_of"]
+            as_of = check_inputs(box, (questions.AS_OF,), strict=False)["as_of"]
             files = [ChosenFile(file["name"], file["size"], partial(read, index)) for index, file in enumerate(box["files"])]
             self._subject = subject_of(self._advisor, box["text"], files, as_of)
             self._box_number = box["number"]
@@ -142,13 +129,13 @@ class Session:
     def _read_step(self, subject: BoxContent, inputs: Mapping[str, str]) -> PageRequest:
         """Validate the inputs, and answer for the system, with any answer that the user has just typed or pasted as a command's output."""
         given = check_inputs(inputs, _INPUTS, strict=False)
-        advice = subject.advice(self._advisor, answers_of(given), given["rule"])
+        advice = subject.advice(self._advisor, questions.answers_of(given), given["rule"])
         if given["output"]:
-            typed: Answers = read_pasted_output(given, advice, lambda read: read()).require_answers()
+            typed: Answers = questions.read_pasted_output(given, advice, lambda read: read()).require_answers()
         else:
-            typed = typed_answer(given, advice)
+            typed = questions.typed_answer(given, advice)
         if typed:
-            advice = subject.advice(self._advisor, with_later_answers(advice.answers, typed), given["rule"])
+            advice = subject.advice(self._advisor, questions.with_later_answers(advice.answers, typed), given["rule"])
         return PageRequest(self._advisor, subject, advice, given)
 
     def _show(

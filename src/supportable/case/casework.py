@@ -16,20 +16,11 @@ from pathlib import Path
 from secrets import token_hex
 from typing import Any, NamedTuple
 
+from supportable.case import loading
 from supportable.case.duties.answers import vendor_answer
 from supportable.case.duties.case_policy import CasePolicy, select_policy, stored_levels, stored_policy
 from supportable.case.duties.new_facts import suspect_ids, with_components
 from supportable.case.erasure import refill_emptied_events, without_texts
-from supportable.case.loading import (
-    CheckedEvidence,
-    ContentsWithNew,
-    build_case,
-    case_from_log,
-    latest_evidence,
-    load_case,
-    read_log,
-    with_longer_log,
-)
 from supportable.case.log.addressing import check_component_is_named, view_for_command, with_party_ids
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import CaseCommand, EntryDetails, EraseTexts, RecordEntry
@@ -119,7 +110,7 @@ def open_case(
     if opening.name and any(row.case == opening.name for row in store.cases()):
         raise CaseError(f"case `{opening.name}` already exists", hint="choose another name, or omit it to have one generated")
     event = make_opening_event(name, at, body, token_hex(16), entry_details)
-    case = build_case((event,), [CheckedEvidence(deployment, verdict, answer)], policy)
+    case = loading.build_case((event,), [loading.CheckedEvidence(deployment, verdict, answer)], policy)
     blobs = {sha256(data).hexdigest(): data for data in (canonical_json(snapshot_of(deployment)), *copies.values())}
     store.append((event,), summarise_case(case), {**blobs, **(contents or {})})
     return case._replace(store=store.option)
@@ -208,7 +199,7 @@ def record_entry(
         except CaseConflict:
             if not isinstance(command, RecordEntry) or attempt == _WRITE_ATTEMPTS - 1:
                 raise
-            case = with_longer_log(store, case, read_log(store, case.id))
+            case = loading.with_longer_log(store, case, loading.read_log(store, case.id))
     raise AssertionError("the last try raises")
 
 
@@ -228,7 +219,7 @@ def record_entries(
         event = make_event(log, case.duties, with_party_ids(case, command), at, token_hex(16), details, case.component, case.store)
         check_component_is_named(case, event)
         log = (*log, event)
-    updated = with_longer_log(ContentsWithNew(store, contents or {}), case, log)
+    updated = loading.with_longer_log(loading.ContentsWithNew(store, contents or {}), case, log)
     store.append(log[len(case.log) :], summarise_case(updated), contents)
     return updated
 
@@ -260,7 +251,7 @@ def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -
     number, head = store.head(name)
     removed: tuple[Event, ...] = ()
     if not problems:
-        case = load_case(store, name, cache)
+        case = loading.load_case(store, name, cache)
         problems += _compare_verdicts(case)
         removed = tuple(event for event in case.log if event.kind == "removed")
     return VerificationResult(case=name, number=number, digest=head, problems=tuple(problems), removed=removed)
@@ -268,7 +259,7 @@ def verify_case(store: CaseStore, name: str, receipt: str, cache: Path | None) -
 
 def _compare_verdicts(case: CaseFile) -> list[ErrorDetail]:
     """Report each support level in which the recomputed verdict differs from the recorded one."""
-    recorded = latest_evidence(case.log)["verdict"]
+    recorded = loading.latest_evidence(case.log)["verdict"]
     recomputed = stored_levels(case.verdict)
     # Earlier versions recorded a verdict that counted expired contracts. That is no damage to the case.
     with_expired = stored_levels(judge(case.deployment, case.verdict.packs)[0])
@@ -299,8 +290,8 @@ def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> file
     """Verify an exported case and store it atomically."""
 
     def summarise(events: Sequence[Event], contents: Mapping[str, bytes]) -> dict[str, Any]:
-        log, overlay = refill_emptied_events(events), ContentsWithNew(store, contents)
-        return summarise_case(case_from_log(overlay, log, stored_policy(overlay, log[0].body, cache)))
+        log, overlay = refill_emptied_events(events), loading.ContentsWithNew(store, contents)
+        return summarise_case(loading.case_from_log(overlay, log, stored_policy(overlay, log[0].body, cache)))
 
     try:
         lines = StringIO(decode(path.read_bytes()), newline=None)

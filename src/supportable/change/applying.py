@@ -11,21 +11,10 @@ from supportable.answer.assuming.missing_nodes import fill_missing_nodes, list_u
 from supportable.answer.moved_deployment import discontinued_editions
 from supportable.change.parts import Change, Facts
 from supportable.errors import UsageError
+from supportable.facts import field_names
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Values, derive, item_of
 from supportable.facts.fact import ABSENT, USER_INPUT, Source, fact_for
-from supportable.facts.field_names import (
-    CLOUD,
-    CLUSTER_SOFTWARE,
-    HYPERVISOR,
-    NODES,
-    OS_EXTENDED_SUPPORT,
-    OS_RELEASE,
-    TOPOLOGY,
-    VIRTUAL,
-    WORKLOAD_PRODUCT,
-    WORKLOAD_RELEASE,
-)
 from supportable.facts.fields import FIELDS, THIRD_PARTY
 from supportable.facts.named_components import ResolvedComponent
 from supportable.facts.node_releases import with_own_version
@@ -35,8 +24,8 @@ from supportable.facts.updating import derive_again, remaining_doubts, update_de
 from supportable.upgrades.outdated import outdated_by_upgrade
 from supportable.upgrades.releases import RELEASE_FIELD_OF
 
-PLATFORM = (CLOUD, HYPERVISOR, VIRTUAL)
-_IDENTITY_FIELDS = (WORKLOAD_PRODUCT, TOPOLOGY, CLUSTER_SOFTWARE)
+PLATFORM = (field_names.CLOUD, field_names.HYPERVISOR, field_names.VIRTUAL)
+_IDENTITY_FIELDS = (field_names.WORKLOAD_PRODUCT, field_names.TOPOLOGY, field_names.CLUSTER_SOFTWARE)
 """The fields by which procedures are chosen. A file may only imply them, as a release implies its product."""
 
 
@@ -73,12 +62,14 @@ def apply_change(deployment: Deployment, change: Change) -> Deployment:
     cleared = _without_outdated(deployment, change)
     # A node without evidence stays one, so that the answer still says what it assumes about it.
     undescribed = [node.name for node in list_undescribed_nodes(deployment)]
-    after = _with_values(cleared, change.facts, source).without([OS_RELEASE], on=undescribed)
-    if OS_RELEASE in change.facts:
+    after = _with_values(cleared, change.facts, source).without([field_names.OS_RELEASE], on=undescribed)
+    if field_names.OS_RELEASE in change.facts:
         after = after.without(set(discontinued_editions(after)).difference(change.facts))
     after = derive_again(after, newer=[*change.facts, *change.dropped], before=deployment)
     # The application stays, even if it was known only from a build that an update has replaced.
-    application = {field: cleared.values[field] for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if field in cleared.values}
+    application = {
+        field: cleared.values[field] for field in (field_names.WORKLOAD_PRODUCT, field_names.WORKLOAD_RELEASE) if field in cleared.values
+    }
     lost = {field: value for field, value in application.items() if field not in after.facts}
     return derive(_with_values(after, lost, source)) if lost else after
 
@@ -105,16 +96,16 @@ def _list_outdated(node: Facts, facts: Facts) -> set[str]:
     """Return the fields whose values no longer hold once a node has some new facts."""
     differing = differing_fields(facts, node)
     # Naming a product that was unknown replaces nothing. An update is new even if the installed one is unknown.
-    replaced = [field for field in differing if field in node or field in (WORKLOAD_RELEASE, *RELEASE_FIELD_OF)]
+    replaced = [field for field in differing if field in node or field in (field_names.WORKLOAD_RELEASE, *RELEASE_FIELD_OF)]
     outdated = outdated_by_upgrade(node, replaced)
-    if OS_RELEASE not in differing:
-        outdated.discard(OS_EXTENDED_SUPPORT)  # It is kept, and the result names the purchase as its condition.
+    if field_names.OS_RELEASE not in differing:
+        outdated.discard(field_names.OS_EXTENDED_SUPPORT)  # It is kept, and the result names the purchase as its condition.
     outdated.update(differing)
     outdated.update(restate(node, facts).outdated)
     if is_another_platform(node, facts):
-        outdated.update((VIRTUAL, HYPERVISOR, *outdated_by_upgrade(node, [HYPERVISOR])))
-        if node.get(CLOUD) is not ABSENT:
-            outdated.add(CLOUD)
+        outdated.update((field_names.VIRTUAL, field_names.HYPERVISOR, *outdated_by_upgrade(node, [field_names.HYPERVISOR])))
+        if node.get(field_names.CLOUD) is not ABSENT:
+            outdated.add(field_names.CLOUD)
     return outdated
 
 
@@ -132,7 +123,7 @@ def _without_mentions(deployment: Deployment, fields: Collection[str]) -> Deploy
 def _with_values(deployment: Deployment, values: Facts, source: Source) -> Deployment:
     for field, value in values.items():
         listing = FIELDS[field].listing
-        if listing == NODES and not deployment.nodes:
+        if listing == field_names.NODES and not deployment.nodes:
             deployment = deployment.with_nodes(item_of(name, {}) for name in UNNAMED_NODES)
         elif listing is not None and not deployment.listing(listing).items:
             raise UsageError(f"the system has no {listing} for which `{field}` could change", hint="list them in a deployment file")

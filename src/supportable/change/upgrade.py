@@ -11,20 +11,9 @@ from supportable.answer.life_cycle.general_fixes import oldest_first
 from supportable.change.applying import differing_fields, node_views
 from supportable.change.parts import Change
 from supportable.evidence.names import name_of
+from supportable.facts import field_names
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import (
-    CLOUD,
-    CLUSTER_SOFTWARE,
-    EDITION,
-    HYPERVISOR,
-    HYPERVISOR_VERSION,
-    OS_LAYER,
-    OS_MINOR_RELEASE,
-    OS_RELEASE,
-    WORKLOAD_LAYER,
-    WORKLOAD_RELEASE,
-)
 from supportable.facts.fields import FIELDS, family_of
 from supportable.policy.tables.procedures import upgrade_paths
 from supportable.upgrades.checklist import UpgradeOutline, list_notes_for_last_hop, make_outline
@@ -48,24 +37,24 @@ class SystemPart(NamedTuple):
 
 PARTS = (
     SystemPart(
-        OS_RELEASE,
-        (OS_RELEASE, "nodes.os.service_pack", OS_MINOR_RELEASE),
-        {OS_RELEASE: "uses.os-upgrade-from", "nodes.os.service_pack": "uses.os-upgrade-from-service-pack"},
-        OS_LAYER,
+        field_names.OS_RELEASE,
+        (field_names.OS_RELEASE, "nodes.os.service_pack", field_names.OS_MINOR_RELEASE),
+        {field_names.OS_RELEASE: "uses.os-upgrade-from", "nodes.os.service_pack": "uses.os-upgrade-from-service-pack"},
+        field_names.OS_LAYER,
     ),
     SystemPart(
         "workload.product",
-        (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update"),
+        (field_names.WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update"),
         {
-            WORKLOAD_RELEASE: "uses.upgrade-from",
+            field_names.WORKLOAD_RELEASE: "uses.upgrade-from",
             "workload.service_pack": "uses.upgrade-from-service-pack",
             "workload.cumulative_update": "uses.upgrade-from-cumulative-update",
         },
-        WORKLOAD_LAYER,
+        field_names.WORKLOAD_LAYER,
     ),
-    SystemPart("workload.product", (EDITION,), {EDITION: "uses.upgrade-from-edition"}),
-    SystemPart(CLUSTER_SOFTWARE, ("cluster.version",), upgraded_from_topics={}),
-    SystemPart(HYPERVISOR, (HYPERVISOR_VERSION,), upgraded_from_topics={}),
+    SystemPart("workload.product", (field_names.EDITION,), {field_names.EDITION: "uses.upgrade-from-edition"}),
+    SystemPart(field_names.CLUSTER_SOFTWARE, ("cluster.version",), upgraded_from_topics={}),
+    SystemPart(field_names.HYPERVISOR, (field_names.HYPERVISOR_VERSION,), upgraded_from_topics={}),
 )
 
 
@@ -95,19 +84,21 @@ class Upgrade(NamedTuple):
     @property
     def has_unknown_start(self) -> bool:
         """Whether the present product or release is unknown. A cloud is a known platform, whatever its hypervisor."""
-        leaves_cloud = self.field == HYPERVISOR and self.old.get(CLOUD, ABSENT) is not ABSENT
+        leaves_cloud = self.field == field_names.HYPERVISOR and self.old.get(field_names.CLOUD, ABSENT) is not ABSENT
         return self.field not in self.old and self.field not in self.part.levels[1:] and not leaves_cloud
 
     @property
     def is_clustered(self) -> bool:
         """Whether the nodes may be in a cluster."""
-        return self.old.get(CLUSTER_SOFTWARE) is not ABSENT
+        return self.old.get(field_names.CLUSTER_SOFTWARE) is not ABSENT
 
     @property
     def replaces_product(self) -> bool:
         """Whether another product takes the place of the old one."""
-        if self.field == OS_RELEASE:
-            return OS_RELEASE in self.old and family_of(self.old[OS_RELEASE]) != family_of(self.new[OS_RELEASE])
+        if self.field == field_names.OS_RELEASE:
+            return field_names.OS_RELEASE in self.old and family_of(self.old[field_names.OS_RELEASE]) != family_of(
+                self.new[field_names.OS_RELEASE]
+            )
         return self.field == self.part.product
 
     @property
@@ -140,16 +131,16 @@ class Upgrade(NamedTuple):
     @property
     def reinstalls(self) -> bool:
         """Whether a minority catches up with the other nodes' operating system, to which no way leads in place."""
-        if self.field != OS_RELEASE or self.way.method is not Method.NEW_CLUSTER:
+        if self.field != field_names.OS_RELEASE or self.way.method is not Method.NEW_CLUSTER:
             return False
-        os_releases = [node.get(OS_RELEASE) for node in node_views(self.before)]
-        return 2 * os_releases.count(self.new[OS_RELEASE]) > len(os_releases)
+        os_releases = [node.get(field_names.OS_RELEASE) for node in node_views(self.before)]
+        return 2 * os_releases.count(self.new[field_names.OS_RELEASE]) > len(os_releases)
 
     @property
     def goes_back(self) -> bool:
         """Whether it leads to an earlier release."""
         old = self.old.get(self.field)
-        return self.field != EDITION and old is not None and is_later(self.field, self.new[self.field], old)
+        return self.field != field_names.EDITION and old is not None and is_later(self.field, self.new[self.field], old)
 
     @property
     def way(self) -> HopChain:
@@ -158,7 +149,7 @@ class Upgrade(NamedTuple):
             return HopChain(())
         target = {field: self.new[field] for field in self.levels if field == self.field or self.new.get(field, ABSENT) is not ABSENT}
         node_count = len(self.before.nodes) if self.before.node_list.complete else 0
-        nodes = oldest_first(self.nodes, WORKLOAD_RELEASE) if WORKLOAD_RELEASE in target else []
+        nodes = oldest_first(self.nodes, field_names.WORKLOAD_RELEASE) if field_names.WORKLOAD_RELEASE in target else []
         return find_upgrade_path(nodes or self.nodes, target, node_count=node_count, any_source=True)
 
 
@@ -172,9 +163,9 @@ def upgrades_of(before: Deployment, after: Deployment, change: Change) -> list[U
     other_parts = [SystemPart(product="", levels=(version,), upgraded_from_topics={}) for version in versions if version not in listed]
     for old in node_views(before):
         differing = differing_fields(change.facts, old)
-        if CLOUD in differing and HYPERVISOR in change.facts:
+        if field_names.CLOUD in differing and field_names.HYPERVISOR in change.facts:
             # Leaving a cloud replaces the hosts, even by the same product.
-            differing.add(HYPERVISOR)
+            differing.add(field_names.HYPERVISOR)
         for part in (*PARTS, *other_parts):
             fields = (part.product, *part.levels)
             field = next((field for field in fields if field in differing and field in new), None)

@@ -16,20 +16,9 @@ from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
 
+from supportable.cli import terminal
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system, spell_command
 from supportable.cli.question import issuers_argument, policy_query_arguments, read_policy_query
-from supportable.cli.terminal import (
-    colour,
-    exit_code,
-    outputs_argument,
-    parse_date,
-    parse_output,
-    print_report,
-    read_line,
-    require_choice,
-    set_progress,
-    width,
-)
 from supportable.errors import ContradictionError, UsageError
 
 if TYPE_CHECKING:
@@ -69,7 +58,7 @@ def arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--yes", action="store_true", help="with --apply-to: write without asking")
     policy_query_arguments(parser)
     parser.add_argument("--format", metavar="FORMAT", default="text", help=f"output format: {', '.join(FORMATS)} (default: text)")
-    outputs_argument(parser, "also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)")
+    terminal.outputs_argument(parser, "also write FILE, in the format given by its extension or as FORMAT:FILE (repeatable)")
 
 
 def run(options: argparse.Namespace) -> int:
@@ -82,9 +71,9 @@ def run(options: argparse.Namespace) -> int:
     if any(map(str.isdigit, options.to)):
         hint = "name a release with `--want workload.release=RELEASE` or `--want os=RELEASE`"
         raise UsageError(f"`--to` takes a support level, full or limited, and not `{options.to}`", hint=hint)
-    require_choice(options.to, _LEVELS, "target level")
-    require_choice(options.format, make.FORMATS, "format")
-    outputs = [parse_output(target, _FORMAT_BY_SUFFIX) for target in options.output]
+    terminal.require_choice(options.to, _LEVELS, "target level")
+    terminal.require_choice(options.format, make.FORMATS, "format")
+    outputs = [terminal.parse_output(target, _FORMAT_BY_SUFFIX) for target in options.output]
     described_plan = read_requested_plan(options.paths, question)
     reading = described_plan.reading if described_plan else read_system(options.paths, question)
     keep = tuple(make.parse_field_name(name, reading.deployment) for name in options.keep)
@@ -108,21 +97,23 @@ def run(options: argparse.Namespace) -> int:
     )
     try:
         if described_plan:
-            planned = described_plan.plan(reading, request, question, spell=partial(_spell_plan, options), on_progress=set_progress)
+            planned = described_plan.plan(
+                reading, request, question, spell=partial(_spell_plan, options), on_progress=terminal.set_progress
+            )
         else:
-            planned = make.plan(reading, request, question, set_progress)
+            planned = make.plan(reading, request, question, terminal.set_progress)
     except ContradictionError as error:
         _print_headline(error.headline, options.format)
         raise
     rendered = [(path, make.render(planned, form, full=options.full)) for form, path in outputs]
-    report = make.render(planned, options.format, width(), full=options.full)
+    report = make.render(planned, options.format, terminal.width(), full=options.full)
     for path, text in rendered:
         save_text(path, text)
-    print_report(report)
+    terminal.print_report(report)
     # The plan leaves out a target whose support has ended. The file must not get another release than the one that was asked for.
     if options.apply_to and planned.plan.solutions and not planned.ended_targets:
         _apply(planned, Path(options.apply_to), options.yes)
-    return exit_code(planned.result)
+    return terminal.exit_code(planned.result)
 
 
 def _spell_plan(options: argparse.Namespace, arguments: Sequence[str]) -> str:
@@ -146,12 +137,12 @@ def _print_headline(headline: str, form: str) -> None:
     """Print the headline before the error. For formats other than text it goes to standard error, so that parsers get no output."""
     from supportable.formatting.words import printable, wrap_lines
 
-    text = "\n".join(wrap_lines(printable(headline), width(), 0, 2)) + "\n\n"
+    text = "\n".join(wrap_lines(printable(headline), terminal.width(), 0, 2)) + "\n\n"
     print(text, end="", file=sys.stdout if form == "text" else sys.stderr, flush=True)
 
 
 def _parse_until(text: str, as_of: str) -> str:
-    day = parse_date(text) if text else ""
+    day = terminal.parse_date(text) if text else ""
     if day and day <= as_of:
         raise UsageError(f"`--until {text}` is not a date after {as_of}", hint="use the form `2030-12-31`")
     return day
@@ -174,16 +165,16 @@ def _apply(planned: Planned, path: Path, without_asking: bool) -> None:
 
     first_way = planned.plan.solutions[0]
     edit = apply.apply_to_file(planned, path)
-    print_report("\n" + (edit.difference(colour()) or f"`{path}` already has these changes\n"))
+    terminal.print_report("\n" + (edit.difference(terminal.colour()) or f"`{path}` already has these changes\n"))
     for line in apply.reset_reminders(first_way, planned.plan.deployment):
-        print_report(f"{line}\n")
+        terminal.print_report(f"{line}\n")
     if edit.new == edit.old:
         return
     is_confirmed = without_asking
     if not is_confirmed and sys.stdin.isatty():
-        is_confirmed = read_line(f"write `{path}`? [y/N] ").strip().lower() in ("y", "yes")
+        is_confirmed = terminal.read_line(f"write `{path}`? [y/N] ").strip().lower() in ("y", "yes")
     if not is_confirmed:
-        print_report(f"nothing was written to `{path}`; use `--yes` to write it")
+        terminal.print_report(f"nothing was written to `{path}`; use `--yes` to write it")
         return
     apply.save(edit)
-    print_report(f"`{path}` was written\n")
+    terminal.print_report(f"`{path}` was written\n")

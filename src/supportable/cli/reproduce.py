@@ -17,17 +17,7 @@ from supportable.case.entries import find_author, now_in_utc
 from supportable.case.log.causes import attribution_of
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.state import reproduction_of
-from supportable.cli.case.shared import (
-    TEXT_OR_JSON,
-    case_arguments,
-    case_reports,
-    format_argument,
-    load_named_case,
-    open_store,
-    pack_cache,
-    read_case,
-    store_arguments,
-)
+from supportable.cli.case import shared
 from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, require_choice, set_progress, today
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
@@ -41,7 +31,7 @@ def commands() -> Mapping[str, Command]:
     return {
         "plan": Command("calculate how many trials are needed", _plan_arguments, _plan),
         "run": Command("run the trials of a lab file until the result is conclusive", _run_arguments, _run),
-        "status": Command("show the results of the trials in a case", case_arguments, _status),
+        "status": Command("show the results of the trials in a case", shared.case_arguments, _status),
         "attribute": Command("identify the component that causes the issue, or what to try next", _attribute_arguments, _attribute),
     }
 
@@ -57,19 +47,19 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
         "--background", metavar="P", type=float, default=goal.background,
         help=f"rate at which the same symptom occurs for other reasons (default: {goal.background:g})",
     )  # fmt: skip
-    format_argument(parser)
+    shared.format_argument(parser)
 
 
 def _plan(options: argparse.Namespace) -> int:
     planned = plan_trials(TrialThresholds(rate=options.rate, alpha=options.alpha, beta=options.beta, background=options.background))
-    print_report(case_reports(options).plan(planned))
+    print_report(shared.case_reports(options).plan(planned))
     return MET
 
 
 def _status(options: argparse.Namespace) -> int:
-    case = read_case(options)
+    case = shared.read_case(options)
     environments = reproduction_of(case.ledger)
-    print_report(case_reports(options).reproduction(case, environments))
+    print_report(shared.case_reports(options).reproduction(case, environments))
     if not environments:
         return UNDECIDED
     return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in environments) else MET
@@ -80,14 +70,14 @@ def _run_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("-o", "--output", metavar="FOLDER", required=True, help="the folder for the results; run again to resume")
     parser.add_argument("--case", metavar="CASE", help="record the trials in this case")
     parser.add_argument("--by", metavar="PARTY", default="support-provider", help="the party that runs them (default: support-provider)")
-    store_arguments(parser, TEXT_OR_JSON)
+    shared.store_arguments(parser, shared.TEXT_OR_JSON)
 
 
 def _run(options: argparse.Namespace) -> int:
     require_choice(options.by, PARTIES, "party")
     lab, folder, seed = Path(options.lab), Path(options.output), randbelow(2**31)
     if options.case:
-        with open_store(options) as store:
+        with shared.open_store(options) as store:
             lab_run, _ = reproduction.run_lab_for_case(
                 lab,
                 folder,
@@ -97,12 +87,14 @@ def _run(options: argparse.Namespace) -> int:
                 _show_progress,
                 now_in_utc,
                 seed,
-                pack_cache(),
+                shared.pack_cache(),
                 EntryDetails(find_author(None)),
             )
     else:
-        lab_run = reproduction.run_lab(lab, folder, _show_progress, now_in_utc, seed, pack_cache(), today())
-    print_report(case_reports(options).run(lab_run.lab.name, lab_run.environments, options.output, options.case or "", lab_run.recorded))
+        lab_run = reproduction.run_lab(lab, folder, _show_progress, now_in_utc, seed, shared.pack_cache(), today())
+    print_report(
+        shared.case_reports(options).run(lab_run.lab.name, lab_run.environments, options.output, options.case or "", lab_run.recorded)
+    )
     return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in lab_run.environments) else MET
 
 
@@ -116,12 +108,12 @@ def _show_progress(state: Progress) -> None:
 
 def _attribute_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    store_arguments(parser, TEXT_OR_JSON)
+    shared.store_arguments(parser, shared.TEXT_OR_JSON)
 
 
 def _attribute(options: argparse.Namespace) -> int:
-    with open_store(options) as store:
-        case = load_named_case(store, options)
+    with shared.open_store(options) as store:
+        case = shared.load_named_case(store, options)
         attribution = attribution_of(store, case.ledger, case=case.id)
-    print_report(case_reports(options).attribution(case, attribution.differences, attribution.step))
+    print_report(shared.case_reports(options).attribution(case, attribution.differences, attribution.step))
     return MET if attribution.step.causes is not None or attribution.step.contradiction else UNDECIDED

@@ -10,22 +10,13 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain
 
+from supportable.evidence import reader_calls
 from supportable.evidence.pasted.later_changes import after_change, changes_cluster
 from supportable.evidence.pasted.output_starts import output_starts
 from supportable.evidence.pasted.paragraphs import find_spans, is_words
 from supportable.evidence.pasted.sessions import CommandOutput, cut_spans, split_output
 from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.pasted.wrapped_outputs import limit_to_proven, why_unread, without_wrapping
-from supportable.evidence.reader_calls import (
-    OPTION_LINES,
-    WHOLE_FILE_READERS,
-    FileResult,
-    find_paragraph_reader,
-    find_reader,
-    move_source,
-    reads_whole_output,
-    run_reader,
-)
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
 from supportable.facts.fact import Source
 
@@ -37,7 +28,7 @@ _PROGRAMS_MAX = 5
 _PROGRAM_LENGTH_MAX = 60
 
 
-def read_outputs(file: str, outputs: Sequence[CommandOutput]) -> FileResult:
+def read_outputs(file: str, outputs: Sequence[CommandOutput]) -> reader_calls.FileResult:
     """Pass each output to its reader. Count the unrecognised lines and report the commands that printed them."""
     reader_names: list[str] = []
     records: list[ReaderOutput] = []
@@ -52,11 +43,11 @@ def read_outputs(file: str, outputs: Sequence[CommandOutput]) -> FileResult:
         if not printed or _MISSING_FILE.fullmatch(printed):
             continue
 
-        if reader is not None and reader.name not in WHOLE_FILE_READERS:
+        if reader is not None and reader.name not in reader_calls.WHOLE_FILE_READERS:
             reader_names.append(reader.name)
-            output_records, failure = run_reader(reader, text, output.lines_before)
+            output_records, failure = reader_calls.run_reader(reader, text, output.lines_before)
             output_records, limits = limit_to_proven(output, output_records, failure)
-            records.extend(move_source(entry, file, output.lines_before) for entry in output_records)
+            records.extend(reader_calls.move_source(entry, file, output.lines_before) for entry in output_records)
             reasons += limits
         elif output.command and (cause := why_unread(output)):
             reasons.append(f"line {output.lines_before + 1}: {cause}")
@@ -65,11 +56,11 @@ def read_outputs(file: str, outputs: Sequence[CommandOutput]) -> FileResult:
 
     if records and not reader_names:
         # The records are all from commands that change the cluster.
-        reader_names.append(OPTION_LINES)
+        reader_names.append(reader_calls.OPTION_LINES)
     reasons += _explain_unrecognised(unrecognised, are_others_read=bool(reader_names))
     if not reader_names and not reasons:
-        return FileResult((), [], "none of the output in it has a recognised format")
-    return FileResult(tuple(dict.fromkeys(reader_names)), records, "; ".join(reasons) or None)
+        return reader_calls.FileResult((), [], "none of the output in it has a recognised format")
+    return reader_calls.FileResult(tuple(dict.fromkeys(reader_names)), records, "; ".join(reasons) or None)
 
 
 def _explain_unrecognised(outputs: Sequence[CommandOutput], *, are_others_read: bool) -> list[str]:
@@ -108,13 +99,13 @@ def _pair_with_readers(outputs: Sequence[CommandOutput]) -> Iterator[tuple[Comma
     """Yield each output with its cleaned text and its reader, splitting outputs that follow each other without a prompt."""
     for output in chain.from_iterable(without_wrapping(whole, _name_reader) for whole in outputs):
         text = _clean_text(output)
-        reader = find_reader(text)
-        starts = output_starts(text.text, known=reads_whole_output(reader))
+        reader = reader_calls.find_reader(text)
+        starts = output_starts(text.text, known=reader_calls.reads_whole_output(reader))
         pieces = split_output(output._replace(text=text.text), starts) if starts else [output]
         for piece in chain.from_iterable(map(_split_at_paragraphs, pieces)):
             piece_text = _clean_text(piece)
             is_uncut = piece is output
-            piece_reader = reader if is_uncut else find_reader(piece_text)
+            piece_reader = reader if is_uncut else reader_calls.find_reader(piece_text)
             # A person's sentences between two outputs are not reported as unrecognised output.
             if piece_reader or is_uncut or not is_words(piece_text):
                 yield piece, piece_text, piece_reader
@@ -122,13 +113,13 @@ def _pair_with_readers(outputs: Sequence[CommandOutput]) -> Iterator[tuple[Comma
 
 def _split_at_paragraphs(output: CommandOutput) -> list[CommandOutput]:
     text = _clean_text(output)
-    spans = [] if output.was_one_line else find_spans(text, find_paragraph_reader)
+    spans = [] if output.was_one_line else find_spans(text, reader_calls.find_paragraph_reader)
     return list(cut_spans(output._replace(text=text.text), spans)) if spans else [output]
 
 
 def _name_reader(output: CommandOutput) -> str | None:
-    reader = find_reader(_clean_text(output))
-    return None if reader is None or reader.name in WHOLE_FILE_READERS else reader.name
+    reader = reader_calls.find_reader(_clean_text(output))
+    return None if reader is None or reader.name in reader_calls.WHOLE_FILE_READERS else reader.name
 
 
 def _clean_text(output: CommandOutput) -> Evidence:

@@ -13,6 +13,7 @@ from functools import reduce
 from operator import or_
 from typing import NamedTuple
 
+from supportable.facts import topic_fields
 from supportable.facts.builds import VERSION, BuildLookup, build_numbers
 from supportable.facts.catalogue import BUILT_IN
 from supportable.facts.conditions import Condition, Is, Present
@@ -23,18 +24,6 @@ from supportable.facts.node_releases import NODES_AGREE, add_agreed_levels
 from supportable.facts.rolling_upgrades import follows_nodes, list_differing_layers, name_layers
 from supportable.facts.rule_index import RuleIndex
 from supportable.facts.shared_names import displaced_names
-from supportable.facts.topic_fields import (
-    BY_TOPIC,
-    BY_UNUSED_TOPIC,
-    FactOwners,
-    Facts,
-    add_fields_of_topics,
-    describe_stated_fact,
-    may_be_derived,
-    meets,
-    topic_definitions,
-    with_reason,
-)
 from supportable.facts.vocabulary import own_vocabularies, per_catalogue, ranked_table
 
 IS_LISTED = "it is among the third-party components"
@@ -118,7 +107,7 @@ def _link_topics_of_one_name() -> list[DerivationRule]:
 
 
 def _link(topic: str, source: str) -> DerivationRule:
-    return DerivationRule(topic, True, ((source, Is(source, (True,))),), BY_TOPIC, usual=False, value_of=None, rank=0)
+    return DerivationRule(topic, True, ((source, Is(source, (True,))),), topic_fields.BY_TOPIC, usual=False, value_of=None, rank=0)
 
 
 @per_catalogue
@@ -139,8 +128,8 @@ def topics_from(fields: Iterable[str]) -> list[str]:
     """Return the topics among these fields, and those that may follow from their values."""
     present = set(fields)
     present.update([displaced for name, displaced in displaced_names().items() if name in present & TOPICS.keys()])
-    for field in [name for name in present if name in topic_definitions()]:
-        present.update(setting.field for setting in topic_definitions()[field].values_if_used)
+    for field in [name for name in present if name in topic_fields.topic_definitions()]:
+        present.update(setting.field for setting in topic_fields.topic_definitions()[field].values_if_used)
     to_fixed_point(lambda rule: rule.field not in present, present)
     return sorted(present & TOPICS.keys())
 
@@ -175,13 +164,15 @@ def _index_rules() -> RuleIndex[DerivationRule]:
     return RuleIndex([(rule, rule.when) for rule in derivation_rules()], _is_in_use)
 
 
-def add_derived_facts(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False, are_all_nodes: bool = False) -> bool:
+def add_derived_facts(
+    whole: topic_fields.Facts, nodes: Sequence[topic_fields.Facts], *, usual: bool = False, are_all_nodes: bool = False
+) -> bool:
     """Add derived facts in place and return whether anything changed.
 
     `usual` also adds typical values, and takes the known nodes for all of them.
     """
     # Usual values are added to a deployment whose contradictions are settled, and which may hold assumptions.
-    changed = add_fields_of_topics(FactOwners(whole, nodes), dispute=not usual)
+    changed = topic_fields.add_fields_of_topics(topic_fields.FactOwners(whole, nodes), dispute=not usual)
     for node in nodes:
         changed |= _dispute_clashes(node)
     if follows_nodes(whole.get(ROLLING_UPGRADE)):
@@ -201,20 +192,20 @@ def list_signs_of_layers() -> list[DerivationRule]:
     ]
 
 
-def _list_upgraded_layers(whole: Facts, nodes: Sequence[Facts]) -> Iterator[object]:
+def _list_upgraded_layers(whole: topic_fields.Facts, nodes: Sequence[topic_fields.Facts]) -> Iterator[object]:
     """Yield what a rolling upgrade is changing: a layer is the operating system or the application."""
     yield from list_differing_layers(_known_values(whole), [_known_values(node) for node in nodes])
     for rule in list_signs_of_layers():
         signs = [(field, test) for field, test in rule.when if field != ROLLING_UPGRADE]
-        if all(any(meets(facts, field, test) for facts in (whole, *nodes)) for field, test in signs):
+        if all(any(topic_fields.meets(facts, field, test) for facts in (whole, *nodes)) for field, test in signs):
             yield rule.value
 
 
-def _known_values(facts: Facts) -> dict[str, Value]:
+def _known_values(facts: topic_fields.Facts) -> dict[str, Value]:
     return {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)}
 
 
-def _apply_rules(whole: Facts, nodes: Sequence[Facts], *, usual: bool) -> bool:
+def _apply_rules(whole: topic_fields.Facts, nodes: Sequence[topic_fields.Facts], *, usual: bool) -> bool:
     """Apply the rules by rank, in place, and again while new facts satisfy conditions. Return whether any fact was added."""
     index = _index_rules()
     # An owner of facts is the deployment (number 0) or a node. Each has a bit mask of the conditions that its facts satisfy.
@@ -230,7 +221,7 @@ def _apply_rules(whole: Facts, nodes: Sequence[Facts], *, usual: bool) -> bool:
             is_about_nodes = FIELDS[rule.field].listing
             targets = all_numbers[1:] if is_about_nodes else (0,)
             for target in targets:
-                if not may_be_derived(owners[target].get(rule.field)):
+                if not topic_fields.may_be_derived(owners[target].get(rule.field)):
                     continue
                 # A node's fact follows from the deployment and that node. The deployment's may follow from any node.
                 consulted = (0, target) if is_about_nodes else all_numbers
@@ -246,7 +237,7 @@ def _apply_rules(whole: Facts, nodes: Sequence[Facts], *, usual: bool) -> bool:
     return changed
 
 
-def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tuple[Facts, int]]) -> Fact | None:
+def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tuple[topic_fields.Facts, int]]) -> Fact | None:
     """Return the fact that a rule derives, if some owner satisfies each condition.
 
     `bits` has the bit of each condition. `owners` pairs facts with their mask, and begins with the deployment's.
@@ -266,7 +257,7 @@ def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tup
     for (field, _), bit in zip(rule.when, bits, strict=True):
         for facts, mask in owners:
             if mask & bit:
-                sources |= dict.fromkeys(with_reason(facts[field].sources, rule.why))
+                sources |= dict.fromkeys(topic_fields.with_reason(facts[field].sources, rule.why))
                 break
         else:
             return None  # No owner satisfies this condition.
@@ -274,7 +265,7 @@ def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tup
     if rule.length is not None:
         name = whole[rule.length.field]
         length = rule.length.of(name.value) if isinstance(name, Known) else None
-        return None if length is None else Known(length, tuple(with_reason(name.sources, rule.why)))
+        return None if length is None else Known(length, tuple(topic_fields.with_reason(name.sources, rule.why)))
     if rule.quotient is not None:
         return _derive_quotient(rule.quotient, whole, rule.why)
     if rule.value_of is not None:
@@ -283,19 +274,19 @@ def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tup
     return Absent(tuple(sources)) if isinstance(value, Absence) else Known(value, tuple(sources))
 
 
-def _find_oldest_build(field: str, bit: int, owners: Sequence[tuple[Facts, int]]) -> tuple[int, Value]:
+def _find_oldest_build(field: str, bit: int, owners: Sequence[tuple[topic_fields.Facts, int]]) -> tuple[int, Value]:
     """Return the oldest build that satisfies the condition with this bit, after the place of its owner."""
     builds = [(facts[field], place) for place, (facts, mask) in enumerate(owners) if mask & bit]
     _, place, build = min((build_numbers(fact.value), place, fact.value) for fact, place in builds if isinstance(fact, Known))
     return place, build
 
 
-def _derive_quotient(fields: Quotient, facts: Facts, why: str) -> Fact | None:
+def _derive_quotient(fields: Quotient, facts: topic_fields.Facts, why: str) -> Fact | None:
     dividend, divisor = facts[fields.dividend], facts[fields.divisor]
     if not isinstance(dividend, Known) or not isinstance(divisor, Known):
         return None
     quotient = fields.of(dividend.value, divisor.value)
-    sources = dict.fromkeys(with_reason((*dividend.sources, *divisor.sources), why))
+    sources = dict.fromkeys(topic_fields.with_reason((*dividend.sources, *divisor.sources), why))
     return None if quotient is None else Known(quotient, tuple(sources))
 
 
@@ -313,7 +304,7 @@ def reasons_for(field: str | None = None) -> tuple[str, ...]:
     """Return the texts with which the source of a derived fact may end, for one field or for any."""
     relevant_rules = derivation_rules() if field is None else rules_by_field().get(field, ())
     of_rules = (why for rule in relevant_rules for why in (rule.why, *rule.formerly))
-    return tuple(dict.fromkeys((IS_LISTED, NODES_AGREE, BY_TOPIC, BY_UNUSED_TOPIC, *of_rules)))
+    return tuple(dict.fromkeys((IS_LISTED, NODES_AGREE, topic_fields.BY_TOPIC, topic_fields.BY_UNUSED_TOPIC, *of_rules)))
 
 
 def is_derived(field: str, fact: Fact) -> bool:
@@ -331,19 +322,19 @@ def follows_from_a_component(fact: Fact) -> bool:
     return all((source.place or "").startswith(IS_LISTED) for source in fact.sources)
 
 
-def _dispute_clashes(node: Facts) -> bool:
+def _dispute_clashes(node: topic_fields.Facts) -> bool:
     """Make both facts of each clash unknown, in place, as when a physical machine has a hypervisor. Return whether there was one."""
     changed = False
     for clash in CLASHES:
         first, second = clash
         if first.field not in node or second.field not in node:
             continue
-        if not all(meets(node, test.field, test) for test in clash):
+        if not all(topic_fields.meets(node, test.field, test) for test in clash):
             continue
         # A host is a physical machine, and the hypervisor is what it runs.
-        if meets(node, IS_HOST.field, IS_HOST):
+        if topic_fields.meets(node, IS_HOST.field, IS_HOST):
             continue
-        details = "; ".join(describe_stated_fact(test.field, node[test.field]) for test in clash)
+        details = "; ".join(topic_fields.describe_stated_fact(test.field, node[test.field]) for test in clash)
         sources = tuple(dict.fromkeys((*node[first.field].sources, *node[second.field].sources)))
         for test in clash:
             node[test.field] = Unknown(f"{DISAGREE}: {details}", sources)

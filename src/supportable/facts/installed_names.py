@@ -4,16 +4,7 @@ import re
 from typing import NamedTuple
 
 from supportable.errors import nearest
-from supportable.facts.component_tables import (
-    NameKind,
-    Product,
-    component_kinds,
-    name_key,
-    product_by_trace,
-    product_named,
-    products,
-    products_in,
-)
+from supportable.facts import component_tables
 from supportable.facts.fact import ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION_PRODUCT
 from supportable.facts.named_components import COMPONENT_PRODUCT, KIND, ResolvedComponent, of_kind, of_product, resolve_component
@@ -57,9 +48,9 @@ def installed_name(text: str, maker: str = "") -> InstalledName | None:
     # `products_in` skips cluster services and hypervisors, because "VMware Tools" is no hypervisor. Such a product is found only if
     # its name is all that stands before a version, a bracket or "for".
     leading = _AFTER_THE_NAME.sub("", text)
-    mentions = products_in(text[:_NAME_MAX])
+    mentions = component_tables.products_in(text[:_NAME_MAX])
     has_longer_name = any(start == 0 and end > len(leading) for start, end, _ in mentions)
-    product = product_named(leading) or product_by_trace(NameKind.PACKAGE, leading)
+    product = component_tables.product_named(leading) or component_tables.product_by_trace(component_tables.NameKind.PACKAGE, leading)
     if product and not has_longer_name:
         mentions = [(0, len(leading), product), *mentions]
     if not mentions:
@@ -67,7 +58,7 @@ def installed_name(text: str, maker: str = "") -> InstalledName | None:
     with_rules = [(start, end, product) for start, end, product in mentions if _has_own_rules(product)]
     start, end, product = (with_rules or mentions)[0]
     identified = of_product(product, maker)
-    if name_key(text[start:end]) == name_key(product.maker) != name_key(product.name):
+    if component_tables.name_key(text[start:end]) == component_tables.name_key(product.maker) != component_tables.name_key(product.name):
         # The maker's name does not say which of its products this is.
         return InstalledName(of_kind(identified.kind, text, product.maker))
     version = _VERSION.search(text, end)
@@ -76,11 +67,11 @@ def installed_name(text: str, maker: str = "") -> InstalledName | None:
 
 def unknown_component(text: str, maker: str = "") -> ResolvedComponent:
     """Return the component for a name that contains no known product. It is listed, and no rule applies to it."""
-    kind = next(kind for kind in component_kinds() if kind.id == _ANY_KIND)
+    kind = next(kind for kind in component_tables.component_kinds() if kind.id == _ANY_KIND)
     return of_kind(kind, " ".join(text.split()), " ".join(maker.split()))
 
 
-def find_misspelt_product(text: str) -> Product | None:
+def find_misspelt_product(text: str) -> component_tables.Product | None:
     """Return the product with rules of its own that a name may be a misspelling of.
 
     >>> find_misspelt_product("SIOS DataKeper 8").name, find_misspelt_product("DRDB").name, find_misspelt_product("ZooKeeper"), find_misspelt_product("Tanum")
@@ -94,7 +85,7 @@ def find_misspelt_product(text: str) -> Product | None:
         # It is spelt correctly, and belongs to the name of a tool for that product.
         return None
     for run in runs:
-        if product_named(run):
+        if component_tables.product_named(run):
             continue
         # A word with another first letter is more often another word than a mistake.
         alike = [key for key in product_by_key if key[0] == run[0]]
@@ -107,17 +98,17 @@ def find_misspelt_product(text: str) -> Product | None:
     return None
 
 
-def _index_products_with_rules() -> dict[str, Product]:
+def _index_products_with_rules() -> dict[str, component_tables.Product]:
     """Return the products that have rules of their own, by the `name_key` of each name that stands for them."""
     by_key = {}
-    for product in products():
+    for product in component_tables.products():
         if product.name and _has_own_rules(product):
             names = (product.id, product.name, *product.aliases)
-            by_key.update({name_key(name): product for name in names if product_named(name) is product})
+            by_key.update({component_tables.name_key(name): product for name in names if component_tables.product_named(name) is product})
     return by_key
 
 
-def _has_own_rules(product: Product) -> bool:
+def _has_own_rules(product: component_tables.Product) -> bool:
     """Return whether rules can tell a product from others of its kind."""
     # Being a replication product does not count. It only adds a condition to the answer, which is not worth taking every name with
     # "Zero" or "Carbon" for a misspelling of such a product.

@@ -17,17 +17,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.groups import URGENT, Group
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, SUPPORTED
-from supportable.fleet.answered import (
-    ENDED,
-    IN_SUPPORT,
-    KEYS_MAX,
-    STATUSES,
-    FixCount,
-    FleetAnswers,
-    ProblemCount,
-    rank_counts,
-    refined_status,
-)
+from supportable.fleet import answered
 from supportable.formatting.numbers import many
 from supportable.report.system_rows import ROWS_MAX, SystemRow
 
@@ -58,7 +48,7 @@ def merge_causes(rows: Iterable[tuple[SystemRow, DeploymentGroup]], *, names_urg
             by_cause.setdefault((row.group, row.cause), []).append((row, systems))
     merged = [SystemRow(Group.FINE, "", systems=fine_count)] if fine_count else []
     for (group, cause), occurrences in by_cause.items():
-        keys_max = ROWS_MAX if names_urgent and group in URGENT else KEYS_MAX
+        keys_max = ROWS_MAX if names_urgent and group in URGENT else answered.KEYS_MAX
         keys, labels = merge_groups([systems for _, systems in occurrences], keys_max)
         day = min((row.day for row, _ in occurrences if row.day), default="")
         remarks = _find_common_remarks([row for row, _ in occurrences]) if group is Group.UNKNOWN else ()
@@ -74,7 +64,7 @@ def _find_common_remarks(rows: Sequence[SystemRow]) -> tuple[str, ...]:
     return tuple(common)
 
 
-def merge_groups(groups: Sequence[DeploymentGroup], keys_max: int = KEYS_MAX) -> DeploymentGroup:
+def merge_groups(groups: Sequence[DeploymentGroup], keys_max: int = answered.KEYS_MAX) -> DeploymentGroup:
     """Return the first keys and the counts of all these deployments."""
     labels: Counter[str | None] = Counter()
     for group in groups:
@@ -105,7 +95,7 @@ def _list_current_problems(problems: Sequence[Problem], life_cycles: Container[s
     return current
 
 
-def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles: Container[str] = ()) -> FleetAnswers:
+def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles: Container[str] = ()) -> answered.FleetAnswers:
     """Count deployments by status, problem, question and assumption. `life_cycles` holds the ids of the life-cycle clauses."""
     statuses, open_points = _StatusCounts(), _OpenPointCounts()
     problems: dict[tuple[str, str | None], list[tuple[Problem, DeploymentGroup]]] = {}
@@ -114,20 +104,20 @@ def count_answers(answers: Iterable[tuple[Answer, DeploymentGroup]], life_cycles
         for problem in _list_current_problems(answer.findings, life_cycles):
             problems.setdefault((problem.text, problem.unless), []).append((problem, group))
         open_points.add(answer, group)
-    return FleetAnswers(
+    return answered.FleetAnswers(
         statuses=_fill_statuses(statuses.total),
         problems=tuple(sorted(map(_count_problem, problems.values()), key=_rank_problem)),
-        questions=rank_counts(open_points.questions),
+        questions=answered.rank_counts(open_points.questions),
         groups=statuses.rank_owners(),
-        not_covered=rank_counts(open_points.not_covered),
+        not_covered=answered.rank_counts(open_points.not_covered),
         assumed=open_points.rank_assumptions(),
         conditional=open_points.conditional.total(),
         conditional_by_group={name: count for name, count in open_points.conditional.items() if name is not None},
-        in_support=statuses.refined[IN_SUPPORT],
-        ended=statuses.refined[ENDED],
+        in_support=statuses.refined[answered.IN_SUPPORT],
+        ended=statuses.refined[answered.ENDED],
         urgency=statuses.urgency,
         urgency_by_owner=statuses.urgency_by_owner,
-        possible_ends=rank_counts(open_points.possible_ends),
+        possible_ends=answered.rank_counts(open_points.possible_ends),
         unknown_only_for_software=statuses.unknown_only_for_software,
     )
 
@@ -147,7 +137,7 @@ class _StatusCounts:
         count = group.labels.total()
         self.total[answer.status] += count
         self.urgency[answer.group] += count
-        self.refined[refined_status(answer)] += count
+        self.refined[answered.refined_status(answer)] += count
         if answer.certainty.is_unknown_only_for_software:
             self.unknown_only_for_software += count
         for owner, owner_count in group.labels.items():
@@ -187,39 +177,39 @@ class _OpenPointCounts:
 
     def rank_assumptions(self) -> tuple[tuple[str, int], ...]:
         """Return the assumptions by frequency, starting with those that the user should confirm."""
-        return tuple(sorted(rank_counts(self._assumed), key=lambda entry: entry[0] not in self._to_confirm))
+        return tuple(sorted(answered.rank_counts(self._assumed), key=lambda entry: entry[0] not in self._to_confirm))
 
 
 def _fill_statuses(counts: Counter[str]) -> dict[str, int]:
-    return {status: counts[status] for status in STATUSES}
+    return {status: counts[status] for status in answered.STATUSES}
 
 
-def _rank_problem(problem: ProblemCount) -> tuple[bool, int, int, str]:
-    return problem.unless is not None, STATUSES.index(problem.status), -problem.deployments, problem.text
+def _rank_problem(problem: answered.ProblemCount) -> tuple[bool, int, int, str]:
+    return problem.unless is not None, answered.STATUSES.index(problem.status), -problem.deployments, problem.text
 
 
-def _count_problem(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> ProblemCount:
+def _count_problem(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> answered.ProblemCount:
     with_general_fixes = (problem._replace(fix=problem.general_fix or problem.fix) for problem, _ in occurrences)
-    worst = min(with_general_fixes, key=lambda problem: (STATUSES.index(problem.status), problem.fix is None, problem.fix))
+    worst = min(with_general_fixes, key=lambda problem: (answered.STATUSES.index(problem.status), problem.fix is None, problem.fix))
     keys, labels = merge_groups([group for _, group in occurrences])
-    return ProblemCount(
+    return answered.ProblemCount(
         status=worst.status,
         text=worst.text,
         fix=worst.fix,
         deployments=labels.total(),
         keys=tuple(keys),
-        groups=rank_counts({name: count for name, count in labels.items() if name is not None}),
+        groups=answered.rank_counts({name: count for name, count in labels.items() if name is not None}),
         unless=worst.unless,
         fixes=_count_fixes(occurrences),
     )
 
 
-def _count_fixes(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> tuple[FixCount, ...]:
+def _count_fixes(occurrences: Sequence[tuple[Problem, DeploymentGroup]]) -> tuple[answered.FixCount, ...]:
     """Count the recommended fixes. An alternative to a fix (its second route) is left to each system's own answer."""
     by_fix: dict[str, list[DeploymentGroup]] = {}
     for problem, group in occurrences:
         if fix := problem.with_second_route("").fix:
             by_fix.setdefault(fix, []).append(group)
     merged = {fix: merge_groups(groups) for fix, groups in by_fix.items()}
-    counts = (FixCount(fix, labels.total(), tuple(keys)) for fix, (keys, labels) in merged.items())
+    counts = (answered.FixCount(fix, labels.total(), tuple(keys)) for fix, (keys, labels) in merged.items())
     return tuple(sorted(counts, key=lambda count: (-count.deployments, count.text)))

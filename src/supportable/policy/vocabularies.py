@@ -18,17 +18,8 @@ from supportable.facts import vocabulary
 from supportable.facts.catalogue import BUILT_IN, Scope
 from supportable.facts.vocabulary import Vocabulary
 from supportable.files.cache import PARSER_FOLDERS, CacheEntries, cache_folder, stamp_of
+from supportable.policy.folders import pack_files
 from supportable.policy.folders.installed_dates import dates_stamp, files_in_use
-from supportable.policy.folders.pack_files import (
-    BASE,
-    SHIPPED,
-    VOCABULARY_PARTS,
-    FileContents,
-    advise_upgrade,
-    is_vocabulary,
-    pack_folders,
-    pack_folders_in,
-)
 
 
 def load_shipped() -> None:
@@ -67,7 +58,7 @@ def load_shipped_words() -> None:
 
 def _shipped_folders() -> list[str]:
     # A new life cycle has its vocabulary before `policy import-dates` writes its `pack.yaml`, and is no pack until then.
-    return [str(BASE), *map(str, pack_folders())]
+    return [str(pack_files.BASE), *map(str, pack_files.pack_folders())]
 
 
 def _with_vocabulary(folders: Sequence[str]) -> list[str]:
@@ -84,8 +75,8 @@ def _open_cache(folders: Sequence[str], also: object = None) -> CacheEntries:
 
 def load_vocabularies(extra: Sequence[Path | str]) -> None:
     """Add the vocabularies of some packs to the catalogue. Do so before evidence is read, which may name their fields and values."""
-    folders = [folder.absolute() for folder in pack_folders_in([Path(path) for path in extra])]
-    user_folders = _with_vocabulary([str(folder) for folder in folders if folder.parent != SHIPPED])
+    folders = [folder.absolute() for folder in pack_files.pack_folders_in([Path(path) for path in extra])]
+    user_folders = _with_vocabulary([str(folder) for folder in folders if folder.parent != pack_files.SHIPPED])
     if not user_folders:
         return
     entries = _open_cache(user_folders, [shipped.digest for shipped in vocabulary.SHIPPED])
@@ -108,12 +99,12 @@ def open_scope(extra: Sequence[Path | str]) -> Scope:
     return scope
 
 
-def add_stored_vocabularies(*packs: FileContents) -> None:
+def add_stored_vocabularies(*packs: pack_files.FileContents) -> None:
     """Add the vocabularies among the files of packs, as a case has them. They do not replace the tables of a pack that is loaded."""
     known = {loaded.digest for loaded in vocabulary.all_vocabularies()}
     new = []
     for files in packs:
-        has_vocabulary = any(is_vocabulary(name) for name, _ in files)
+        has_vocabulary = any(pack_files.is_vocabulary(name) for name, _ in files)
         if has_vocabulary and _digest(files) not in known:
             new.append(files)
     if not new:
@@ -128,11 +119,11 @@ def add_stored_vocabularies(*packs: FileContents) -> None:
         vocabulary.add_vocabularies(vocabularies)
 
 
-def _read_files(folders: Sequence[str]) -> list[FileContents]:
-    return [files_in_use(Path(folder), VOCABULARY_PARTS) for folder in folders]
+def _read_files(folders: Sequence[str]) -> list[pack_files.FileContents]:
+    return [files_in_use(Path(folder), pack_files.VOCABULARY_PARTS) for folder in folders]
 
 
-def _parse(packs: Sequence[FileContents], *, words: bool = True, beside: Sequence[Vocabulary] = ()) -> list[Vocabulary]:
+def _parse(packs: Sequence[pack_files.FileContents], *, words: bool = True, beside: Sequence[Vocabulary] = ()) -> list[Vocabulary]:
     # Only a vocabulary that is not in the cache needs YAML and the parser.
     from supportable.policy.parsing.parse_vocabulary import parse_vocabularies
 
@@ -144,7 +135,7 @@ def _parse(packs: Sequence[FileContents], *, words: bool = True, beside: Sequenc
         for files in packs:
             first_file, _ = files[0]
             if _pack_of(first_file) in faulty_packs:
-                upgrade_hints += advise_upgrade(files, _pack_of(first_file))
+                upgrade_hints += pack_files.advise_upgrade(files, _pack_of(first_file))
         raise PackError([*upgrade_hints, *error.problems]) from None
     return [loaded._replace(digest=_digest(files)) for loaded, files in zip(parsed, packs, strict=True)]
 
@@ -154,6 +145,6 @@ def _pack_of(file: str) -> str:
     return file.partition("/")[0]
 
 
-def _digest(files: FileContents) -> str:
-    data = b"\0".join(data for name, data in files if is_vocabulary(name) or name.partition("/")[2] == "pack.yaml")
+def _digest(files: pack_files.FileContents) -> str:
+    data = b"\0".join(data for name, data in files if pack_files.is_vocabulary(name) or name.partition("/")[2] == "pack.yaml")
     return f"{crc32(data):08x}{adler32(data):08x}"

@@ -21,21 +21,7 @@ from supportable.facts.fields import LISTINGS
 from supportable.facts.truth import Truth
 from supportable.formatting.words import counted, day_in_words, days_in_words, joined, printable, shortened
 from supportable.policy.engine.evaluate import FactUsed
-from supportable.report.content_parts import (
-    ClauseReason,
-    ClauseRow,
-    ClauseSentence,
-    DetailedReport,
-    Disagreement,
-    DocumentEntry,
-    FactLine,
-    FactSource,
-    IssuerReport,
-    MissingFact,
-    PartyDuties,
-    Recommendation,
-    WaiverEntry,
-)
+from supportable.report import content_parts
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
 from supportable.verdict.words import (
@@ -62,7 +48,7 @@ SCOPE_FACTS_MAX = 2
 STRICT_TITLE = "Strict verdicts: nothing is assumed, so a missing fact can leave them undecided"
 
 
-def build_report(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool = True) -> DetailedReport:
+def build_report(judgement: Judgement, every_clause: bool = True, *, by_vendor: bool = True) -> content_parts.DetailedReport:
     """Return the content of the report for a judgement.
 
     Without `every_clause`, skipped packs are not loaded: `rows` and `documents` stay empty, as does `excluding_facts` unless no vendor
@@ -76,7 +62,7 @@ def build_report(judgement: Judgement, every_clause: bool = True, *, by_vendor: 
         sections = _issuer_reports(judgement, every_clause=every_clause)
         left_out = [(what, _long_dates(why)) for what, why in list_unchecked_sources(judgement)]
     attested = attestation_ages(judgement.deployment.facts, judgement.as_of)
-    return DetailedReport(
+    return content_parts.DetailedReport(
         deployment=printable(judgement.deployment.name),
         as_of=judgement.as_of,
         known=judgement.known,
@@ -97,7 +83,7 @@ def _printable_pairs(pairs: Iterable[tuple[str, str]]) -> tuple[tuple[str, str],
     return tuple((printable(name), printable(text)) for name, text in pairs)
 
 
-def _issuer_reports(judgement: Judgement, *, every_clause: bool) -> list[IssuerReport]:
+def _issuer_reports(judgement: Judgement, *, every_clause: bool) -> list[content_parts.IssuerReport]:
     answer = judgement.answer
     involved = list(judgement.verdicts)
     if answer is not None:
@@ -127,12 +113,12 @@ def _long_dates(text: str) -> str:
     return _ISO_DATE.sub(in_words, text)
 
 
-def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> WaiverEntry:
+def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> content_parts.WaiverEntry:
     waiver = waiver_status.waiver
     details = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
     details += f", approved by {waiver.approver}: {waiver.reason}"
     state = describe_waiver_status(waiver_status, judgement.verdicts)
-    return WaiverEntry(
+    return content_parts.WaiverEntry(
         clause=printable(waiver.clause),
         state=printable(_long_dates(state)),
         counts=waiver_status.counts,
@@ -141,10 +127,10 @@ def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> Waive
     )
 
 
-def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: bool, deciding: bool) -> IssuerReport:
+def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: bool, deciding: bool) -> content_parts.IssuerReport:
     """Return one vendor's section. The deciding facts are searched for only if there is no answer, which asks better questions."""
     is_vendors_wording = verdict.decided and verdict.applies and verdict.without_waivers is None
-    return IssuerReport(
+    return content_parts.IssuerReport(
         issuer=printable(issuer_name(verdict.issuer)),
         answer=describe_status(verdict),
         tone=tone_of(verdict),
@@ -170,9 +156,9 @@ def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: b
     )
 
 
-def _disagreements(verdict: Verdict) -> Iterator[Disagreement]:
+def _disagreements(verdict: Verdict) -> Iterator[content_parts.Disagreement]:
     for contradiction in verdict.contradictions:
-        yield Disagreement(
+        yield content_parts.Disagreement(
             prevailing=printable(contradiction.prevailing.id),
             yielding=printable(contradiction.yielding.id),
             yielding_says=printable(contradiction.yielding.says),
@@ -181,18 +167,18 @@ def _disagreements(verdict: Verdict) -> Iterator[Disagreement]:
         )
 
 
-def _recommendations(verdict: Verdict) -> Iterator[Recommendation]:
+def _recommendations(verdict: Verdict) -> Iterator[content_parts.Recommendation]:
     for finding in verdict.opened_findings:
         clause = finding.clause
         if clause.kind == "recommendation" and finding.outcome in ("false", "unknown"):
-            yield Recommendation(clause.id, printable(clause.says), _long_dates(describe_advice_state(finding)))
+            yield content_parts.Recommendation(clause.id, printable(clause.says), _long_dates(describe_advice_state(finding)))
 
 
-def _statements(verdict: Verdict) -> Iterator[ClauseSentence]:
+def _statements(verdict: Verdict) -> Iterator[content_parts.ClauseSentence]:
     for finding in relevant_findings(verdict):
         clause = finding.clause
         if clause.kind == "statement" and finding.outcome == "true" and not clause.part_of:
-            yield ClauseSentence(clause.id, printable(clause.says))
+            yield content_parts.ClauseSentence(clause.id, printable(clause.says))
 
 
 def tone_of(verdict: Verdict) -> str:
@@ -202,7 +188,7 @@ def tone_of(verdict: Verdict) -> str:
     return verdict.level.word if verdict.level is not None else "open"
 
 
-def _list_reasons(verdict: Verdict) -> tuple[ClauseReason, ...]:
+def _list_reasons(verdict: Verdict) -> tuple[content_parts.ClauseReason, ...]:
     """Return the failed rules. If there are none and the verdict is decided, return the requirements that are met."""
     if verdict.failed:
         return tuple(_reason(finding, can_fail=True) for finding in verdict.failed)
@@ -212,7 +198,7 @@ def _list_reasons(verdict: Verdict) -> tuple[ClauseReason, ...]:
     return tuple(_reason(finding, can_fail=False) for finding in requirements if finding.outcome == "true")
 
 
-def _reason(finding: Finding, *, can_fail: bool) -> ClauseReason:
+def _reason(finding: Finding, *, can_fail: bool) -> content_parts.ClauseReason:
     tier = finding.pack.tier(finding.clause.caps or "")
     quote, place = cite_clause(finding.clause, finding.pack)
     says = finding.clause.says
@@ -224,7 +210,7 @@ def _reason(finding: Finding, *, can_fail: bool) -> ClauseReason:
     level = label = status = ""
     if can_fail:
         level, label, status = tier.level.word, printable(tier.label), tier_in_words(tier)
-    return ClauseReason(
+    return content_parts.ClauseReason(
         facts=() if is_unknown else fact_lines(finding.facts),
         missing=list_gaps(finding.missing),
         table_rows=tuple(map(_long_dates, related_rows)),
@@ -240,7 +226,7 @@ def _reason(finding: Finding, *, can_fail: bool) -> ClauseReason:
     )
 
 
-def list_failing_facts(finding: Finding) -> tuple[FactLine, ...]:
+def list_failing_facts(finding: Finding) -> tuple[content_parts.FactLine, ...]:
     """Return the facts that would fail a clause if it applies; empty for an unconditional prohibition."""
     if finding.error or finding.clause.requires is None:
         return ()
@@ -250,7 +236,7 @@ def list_failing_facts(finding: Finding) -> tuple[FactLine, ...]:
     return fact_lines(read for read in requires.reads if not isinstance(read.fact, Unknown))
 
 
-def _list_excluding_facts(verdict: Verdict) -> tuple[FactLine, ...]:
+def _list_excluding_facts(verdict: Verdict) -> tuple[content_parts.FactLine, ...]:
     """Return the facts that keep every requirement from applying."""
     if verdict.applies:
         return ()
@@ -261,7 +247,7 @@ def _list_excluding_facts(verdict: Verdict) -> tuple[FactLine, ...]:
     return fact_lines(dict.fromkeys(reads))
 
 
-def _list_deciding_facts(verdict: Verdict) -> tuple[MissingFact, ...]:
+def _list_deciding_facts(verdict: Verdict) -> tuple[content_parts.MissingFact, ...]:
     """Return the missing facts that would decide a verdict, starting with those that most requirements need."""
     missing = [FactUsed(field, item, Unknown("")) for field, item in verdict.deciding.fact_refs]
     rules_waiting: Counter[str] = Counter()
@@ -273,7 +259,7 @@ def _list_deciding_facts(verdict: Verdict) -> tuple[MissingFact, ...]:
     return _put_scope_first(deciding, verdict)
 
 
-def _put_scope_first(deciding: list[MissingFact], verdict: Verdict) -> tuple[MissingFact, ...]:
+def _put_scope_first(deciding: list[content_parts.MissingFact], verdict: Verdict) -> tuple[content_parts.MissingFact, ...]:
     """Begin with the facts that tell whether the vendor's rules apply at all. Then come those that could lower support the most."""
     scope_reads: Counter[str] = Counter()
     worst_rank: dict[str, int] = {}
@@ -291,18 +277,18 @@ def _put_scope_first(deciding: list[MissingFact], verdict: Verdict) -> tuple[Mis
     return (*first, *rest)
 
 
-def _parties(verdict: Verdict) -> tuple[PartyDuties, ...]:
-    by_party: dict[str, list[ClauseSentence]] = {}
+def _parties(verdict: Verdict) -> tuple[content_parts.PartyDuties, ...]:
+    by_party: dict[str, list[content_parts.ClauseSentence]] = {}
     for party, text, finding in list_applying_duties(verdict):
         name = f"{issuer_name(verdict.issuer)} support" if party == "support-provider" else party.replace("-", " ").capitalize()
-        by_party.setdefault(printable(name), []).append(ClauseSentence(finding.clause.id, printable(text)))
-    return tuple(PartyDuties(name, tuple(acts)) for name, acts in by_party.items())
+        by_party.setdefault(printable(name), []).append(content_parts.ClauseSentence(finding.clause.id, printable(text)))
+    return tuple(content_parts.PartyDuties(name, tuple(acts)) for name, acts in by_party.items())
 
 
-def _row(finding: Finding) -> ClauseRow:
+def _row(finding: Finding) -> content_parts.ClauseRow:
     clause = finding.clause
     place = f"{clause.citation.document}, {clause.citation.section}"
-    return ClauseRow(
+    return content_parts.ClauseRow(
         clause=printable(clause.id),
         kind=clause.kind,
         outcome=describe_outcome(finding),
@@ -311,12 +297,12 @@ def _row(finding: Finding) -> ClauseRow:
     )
 
 
-def _documents(verdict: Verdict) -> tuple[DocumentEntry, ...]:
-    texts_by_id: dict[str, DocumentEntry] = {}
+def _documents(verdict: Verdict) -> tuple[content_parts.DocumentEntry, ...]:
+    texts_by_id: dict[str, content_parts.DocumentEntry] = {}
     for finding in verdict.findings:
         document = finding.pack.document(finding.clause.citation.document)
         if document.id not in texts_by_id:
-            texts_by_id[document.id] = DocumentEntry(
+            texts_by_id[document.id] = content_parts.DocumentEntry(
                 id=printable(document.id),
                 title=printable(document.title),
                 date=printable(_long_dates(describe_revision(document))),
@@ -367,15 +353,15 @@ def describe_subject(finding: Finding) -> str:
     return describe_failure(finding.clause, finding.pack, finding.explainer.deployment) if failed_topic else finding.clause.says
 
 
-def fact_lines(reads: Iterable[FactUsed]) -> tuple[FactLine, ...]:
+def fact_lines(reads: Iterable[FactUsed]) -> tuple[content_parts.FactLine, ...]:
     """Return facts with the same field and value as one line, in the order in which they were first read."""
-    by_fact: dict[tuple[str, str], list[FactSource]] = {}
+    by_fact: dict[tuple[str, str], list[content_parts.FactSource]] = {}
     for read in reads:
         name = name_fact(read) if read.field in LISTINGS else read.field
         sources = [_describe_source(source, read.field) for source in read.fact.sources]
-        place = FactSource(printable(read.item or ""), tuple(dict.fromkeys(sources)))
+        place = content_parts.FactSource(printable(read.item or ""), tuple(dict.fromkeys(sources)))
         by_fact.setdefault((name, format_fact(read.fact)), []).append(place)
-    return tuple(FactLine(name, value, tuple(places)) for (name, value), places in by_fact.items())
+    return tuple(content_parts.FactLine(name, value, tuple(places)) for (name, value), places in by_fact.items())
 
 
 def _describe_source(source: Source, field: str) -> str:
@@ -384,7 +370,7 @@ def _describe_source(source: Source, field: str) -> str:
     return printable(where if source.place in (None, field) else f"{where} ({source.place})")
 
 
-def list_gaps(reads: Iterable[FactUsed]) -> tuple[MissingFact, ...]:
+def list_gaps(reads: Iterable[FactUsed]) -> tuple[content_parts.MissingFact, ...]:
     """Return missing facts of the same field as one gap, in the order in which they were first missed."""
     items: dict[str, list[str]] = {}
     reasons: dict[str, list[str]] = {}
@@ -397,6 +383,8 @@ def list_gaps(reads: Iterable[FactUsed]) -> tuple[MissingFact, ...]:
             reasons[field].append(printable(fact.reason))
         assert not isinstance(fact, Known)
     return tuple(
-        MissingFact(describe_fact_ref(field, None), tuple(items[field]), how_to_collect(field), tuple(dict.fromkeys(reasons[field])))
+        content_parts.MissingFact(
+            describe_fact_ref(field, None), tuple(items[field]), how_to_collect(field), tuple(dict.fromkeys(reasons[field]))
+        )
         for field in items
     )

@@ -13,13 +13,7 @@ from collections.abc import Callable, Iterator, Sequence
 from supportable.answer.age import describe_dates_age
 from supportable.answer.answer import Answer
 from supportable.answer.judgement import Judgement
-from supportable.answer.output.entries import (
-    describe_expiry,
-    describe_missing_documents,
-    describe_other_ages,
-    list_shown_questions,
-    merge_case_notes,
-)
+from supportable.answer.output import entries
 from supportable.answer.output.evidence_words import describe_evidence
 from supportable.answer.output.headline import NO_RULE
 from supportable.answer.output.next_step_words import next_entries
@@ -220,21 +214,21 @@ def _write_answer(answer: Answer) -> Iterator[str]:
     yield from _write_rules_and_problems(answer)
     yield from steps.values()
     yield from (f"- {NO_RULE}: {prose(text)}" for text in answer.not_covered)
-    yield from (f"  - {prose(printable(text))}" for text in describe_missing_documents(answer))
-    yield from (f"- {prose(printable(note))}" for note in merge_case_notes(answer.third_party))
+    yield from (f"  - {prose(printable(text))}" for text in entries.describe_missing_documents(answer))
+    yield from (f"- {prose(printable(note))}" for note in entries.merge_case_notes(answer.third_party))
     yield from (f"- {prose(printable(advice.text))}" for advice in answer.other_advice)
     yield from (f"- {prose(printable(contradiction.text))}" for contradiction in answer.contradictions)
-    yield from (f"- Question: {prose(question.with_rule)}" for question in list_shown_questions(answer))
+    yield from (f"- Question: {prose(question.with_rule)}" for question in entries.list_shown_questions(answer))
     yield from (f"- Passed: {prose(printable(check.text))}" for check in answer.other_checks)
     assumptions = list(dict.fromkeys(assumption.text for assumption in answer.assumed if not assumption.ask))
     if assumptions:
         yield f"- Assumptions: {prose('; '.join(assumptions))}."
-    if expiry := describe_expiry(answer):
+    if expiry := entries.describe_expiry(answer):
         yield f"- {prose(printable(expiry))}"
     yield from (f"- {prose(printable(sentence))}" for sentence in describe_evidence(answer))
     if answer.policy_data.dates_as_of:
         yield f"- {describe_dates_age(answer.policy_data.dates_as_of)}"
-    yield from (f"- {sentence}" for sentence in describe_other_ages(answer))
+    yield from (f"- {sentence}" for sentence in entries.describe_other_ages(answer))
     yield ""
 
 

@@ -13,18 +13,9 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.release_sets import list_possible_releases
 from supportable.answer.output.follow_up import InputAddition, OpenPoint
 from supportable.evidence.names.keys import label
+from supportable.facts import field_names
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import (
-    CLUSTER_SOFTWARE,
-    HYPERVISOR_VERSION,
-    IN_PROGRESS,
-    NODE_WORKLOAD_RELEASE,
-    NODES,
-    OS_RELEASE,
-    WORKLOAD_PRODUCT,
-    WORKLOAD_RELEASE,
-)
 from supportable.facts.fields import FIELDS
 from supportable.policy.tables.release_dates import dated_releases
 
@@ -36,11 +27,11 @@ PLACEHOLDERS: dict[str, tuple[str, Value]] = {
 }
 """For each kind of field without choices: what is printed, and a value that may stand in its place."""
 _SUBJECTS = {
-    NODES: "number of nodes",
-    WORKLOAD_PRODUCT: "application",
-    WORKLOAD_RELEASE: "application's release",
-    CLUSTER_SOFTWARE: "cluster software",
-    HYPERVISOR_VERSION: "hosts' version",
+    field_names.NODES: "number of nodes",
+    field_names.WORKLOAD_PRODUCT: "application",
+    field_names.WORKLOAD_RELEASE: "application's release",
+    field_names.CLUSTER_SOFTWARE: "cluster software",
+    field_names.HYPERVISOR_VERSION: "hosts' version",
     "workload.service_pack": "application's service pack",
     "workload.replicas": "number of replicas",
     "nodes.dotnet": ".NET version",
@@ -83,7 +74,7 @@ def choose_values(point: OpenPoint, judgement: Judgement) -> Iterator[ReplyFact]
     elif point.value:
         yield ReplyFact(field, point.value)
         yield from (ReplyFact(*fact) for fact in point.further)
-    elif field == NODES:
+    elif field == field_names.NODES:
         yield ReplyFact(field, max(len(deployment.nodes), 2), is_example=True)
     elif field not in FIELDS:
         # The name of a whole list, which the example says is empty.
@@ -119,17 +110,17 @@ def _choose_example(field: str, judgement: Judgement) -> ReplyFact:
     from supportable.report.example_numbers import find_allowed_number, find_example_number
 
     deployment, as_of = judgement.deployment, judgement.as_of
-    if field == NODE_WORKLOAD_RELEASE and WORKLOAD_RELEASE in deployment.values:
-        return ReplyFact(field, deployment.values[WORKLOAD_RELEASE], is_example=True)
+    if field == field_names.NODE_WORKLOAD_RELEASE and field_names.WORKLOAD_RELEASE in deployment.values:
+        return ReplyFact(field, deployment.values[field_names.WORKLOAD_RELEASE], is_example=True)
     # A report that names no machine still shows which operating system the example must fit.
     known = {observation.field: observation.value for observation in deployment.unattributed}
     for view in reversed(deployment.node_views()):
         known.update(view)
     kind = FIELDS[field].kind
     if kind in PLACEHOLDERS:
-        if WORKLOAD_PRODUCT in known and WORKLOAD_RELEASE not in known:
+        if field_names.WORKLOAD_PRODUCT in known and field_names.WORKLOAD_RELEASE not in known:
             # Where the release is not asked for, the newest was assumed.
-            known[WORKLOAD_RELEASE] = _choose_example(WORKLOAD_RELEASE, judgement).value
+            known[field_names.WORKLOAD_RELEASE] = _choose_example(field_names.WORKLOAD_RELEASE, judgement).value
         number = find_example_number(field, known, as_of)
         if number is None and kind in ("integer", "version"):
             number = find_allowed_number(field, judgement)
@@ -138,13 +129,13 @@ def _choose_example(field: str, judgement: Judgement) -> ReplyFact:
         placeholder, value = PLACEHOLDERS[kind]
         return ReplyFact(field, value, is_example=True, placeholder=placeholder)
     values = [choice.facts[field] for choice in choices_for(field, known) if field in choice.facts]
-    if field == OS_RELEASE and find_system_without_release(deployment):
+    if field == field_names.OS_RELEASE and find_system_without_release(deployment):
         # For `AIX 7.2`, one of its levels.
-        values = list(list_possible_releases(OS_RELEASE, deployment)) or values
+        values = list(list_possible_releases(field_names.OS_RELEASE, deployment)) or values
     unreleased = _list_unreleased(field, as_of)
     released_first = sorted(values, key=lambda value: value in unreleased)
     example = next((value for value in released_first if value != "none"), ABSENT)
-    return ReplyFact(field, example, is_example=example != IN_PROGRESS)
+    return ReplyFact(field, example, is_example=example != field_names.IN_PROGRESS)
 
 
 def _list_unreleased(field: str, day: str) -> set[Value]:

@@ -13,21 +13,12 @@ from supportable.evidence.output.formatting import summarise_files_read
 from supportable.formatting.html import render_html_page
 from supportable.formatting.parts import FILTERS
 from supportable.formatting.words import day_in_words
+from supportable.timeline import words
 from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
 from supportable.timeline.pictures import LANES, draw_issuer_chart
 from supportable.timeline.stack_bars import stack_bars
 from supportable.timeline.text import describe_basis
-from supportable.timeline.words import (
-    describe_changes,
-    describe_heading,
-    describe_last_change,
-    describe_same_level,
-    describe_silent_vendors,
-    describe_span_days,
-    describe_today,
-    name_state,
-)
 from supportable.verdict.spans import IssuerTimeline
 from supportable.verdict.words import describe_strict_level
 
@@ -56,8 +47,8 @@ def render(over_time: AnswerTimeline, *, full: bool = False, past: bool = False)
         bars=bars,
         dates=describe_dates(over_time),
         footing=FOOTNOTE,
-        title=describe_heading(timeline),
-        silent=describe_silent_vendors(timeline),
+        title=words.describe_heading(timeline),
+        silent=words.describe_silent_vendors(timeline),
         picture=draw_issuer_chart,
         lanes=lane_labels,
         edges=lane_edges,
@@ -75,22 +66,22 @@ def _tone_of(state_name: str) -> str:
 
 def _states(course: IssuerTimeline) -> list[str]:
     """Return the states that occur in a vendor's timeline, best first."""
-    occurring = {name_state(span.verdict) for span in course.spans}
+    occurring = {words.name_state(span.verdict) for span in course.spans}
     return [word for word in (*LANES, "undecided", "silent") if word in occurring]
 
 
 # The template calls these by name.
 _TIMELINE_FILTERS: Mapping[str, Callable[..., Any]] = {
-    "days": describe_span_days,
+    "days": words.describe_span_days,
     "vendor": issuer_name,
     "tone_of": _tone_of,
     "answer": describe_strict_level,
-    "now": describe_today,
-    "happenings": describe_changes,
+    "now": words.describe_today,
+    "happenings": words.describe_changes,
     "day": day_in_words,
-    "remark": describe_same_level,
+    "remark": words.describe_same_level,
     "judged": describe_basis,
-    "last_known": describe_last_change,
-    "tone": lambda verdict: _tone_of(name_state(verdict)),
+    "last_known": words.describe_last_change,
+    "tone": lambda verdict: _tone_of(words.name_state(verdict)),
     "states": _states,
 }

@@ -10,18 +10,9 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import summarise_files_read
 from supportable.facts.fact import UnreadFile
 from supportable.formatting.words import counted, day_in_words, printable, wrap_lines
+from supportable.timeline import words
 from supportable.timeline.answers import AnswerTimeline
 from supportable.timeline.period_text import FOOTNOTE, describe_dates, describe_periods
-from supportable.timeline.words import (
-    describe_changes,
-    describe_heading,
-    describe_last_change,
-    describe_level,
-    describe_same_level,
-    describe_silent_vendors,
-    describe_span_days,
-    describe_today,
-)
 from supportable.verdict.spans import IssuerTimeline, Timeline, VerdictChange
 
 CLAUSES_SHOWN = 6
@@ -52,13 +43,13 @@ def _unread(files: Sequence[UnreadFile], width: int) -> list[str]:
 
 
 def _describe_vendor_levels(timeline: Timeline, width: int) -> str:
-    lines = wrap_lines(describe_heading(timeline), width, 0, 2)
+    lines = wrap_lines(words.describe_heading(timeline), width, 0, 2)
     covering = [course for course in timeline.courses if course.is_covered]
     lines += [""]
     for course in covering:
-        answer = describe_today(course, timeline.scope.as_of)
+        answer = words.describe_today(course, timeline.scope.as_of)
         lines += wrap_lines(f"{issuer_name(course.issuer)}: {answer}", width, 0, 2) if answer else []
-    lines += wrap_lines(describe_silent_vendors(timeline), width, 0, 2)
+    lines += wrap_lines(words.describe_silent_vendors(timeline), width, 0, 2)
     for course in covering:
         lines += ["", f"Timeline for {issuer_name(course.issuer)}", *_course(course, width)]
     lines += [*_unread(timeline.unread, width), ""]
@@ -77,15 +68,15 @@ def describe_basis(course: IssuerTimeline) -> str:
 
 def _course(course: IssuerTimeline, width: int) -> Iterator[str]:
     for number, span in enumerate(course.spans):
-        yield from wrap_lines(f"{describe_span_days(span)}: {describe_level(span.verdict)}", width, 2, 4)
+        yield from wrap_lines(f"{words.describe_span_days(span)}: {words.describe_level(span.verdict)}", width, 2, 4)
         if number < len(course.turns):
-            yield from _turn(course.turns[number], describe_same_level(course, number), width)
-    yield from wrap_lines(describe_last_change(course), width, 2, 4)
+            yield from _turn(course.turns[number], words.describe_same_level(course, number), width)
+    yield from wrap_lines(words.describe_last_change(course), width, 2, 4)
 
 
 def _turn(turn: VerdictChange, note: str, width: int) -> Iterator[str]:
     yield f"    on {day_in_words(turn.day)}{': ' + note if note else ''}"
-    for change_text in describe_changes(turn):
+    for change_text in words.describe_changes(turn):
         for event in change_text.happened:
             yield from wrap_lines(event, width, 6, 8)
         if change_text.quote:

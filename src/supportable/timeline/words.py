@@ -11,19 +11,11 @@ from typing import NamedTuple
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
 from supportable.formatting.words import day_in_words, printable
+from supportable.verdict import words
 from supportable.verdict.dated_events import PolicyEvent
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import ChangeCause
 from supportable.verdict.spans import EACH_DAY, IssuerTimeline, Timeline, VerdictChange, VerdictSpan
-from supportable.verdict.words import (
-    CONFIDENCE_WORDS,
-    CitationText,
-    answer_for_programs,
-    cite_clause,
-    describe_citation,
-    describe_revision,
-    describe_strict_level,
-)
 
 MAY_CHANGE = "the status may still change"
 
@@ -58,7 +50,7 @@ def describe_level(verdict: Verdict) -> str:
     if not verdict.applies:
         return "not covered by any rule here"
     label = f"the vendor's term: {verdict.label}" if verdict.decided else verdict.label
-    return f"{describe_strict_level(verdict)} - {label}"
+    return f"{words.describe_strict_level(verdict)} - {label}"
 
 
 def name_state(verdict: Verdict) -> str:
@@ -71,7 +63,9 @@ def name_state(verdict: Verdict) -> str:
 def describe_same_level(course: IssuerTimeline, index: int) -> str:
     """Return a note for a change that leaves the level the same, or else ""."""
     before, after = (course.spans[number].verdict for number in (index, index + 1))
-    return "same level, but the vendor's term for it changes" if answer_for_programs(before) == answer_for_programs(after) else ""
+    return (
+        "same level, but the vendor's term for it changes" if words.answer_for_programs(before) == words.answer_for_programs(after) else ""
+    )
 
 
 def describe_today(course: IssuerTimeline, day: str) -> str:
@@ -114,17 +108,17 @@ def _change_text(events: Sequence[PolicyEvent], causes: Sequence[ChangeCause], d
     if table_citation is None and len(causes) > 1:
         # If a document introduced several clauses, quoting only one would mislead, and the event already names the document.
         return ChangeText(texts, quote="", place="", clauses=clauses)
-    quote, place = table_citation or cite_clause(first.clause, first.pack)
+    quote, place = table_citation or words.cite_clause(first.clause, first.pack)
     if any(event.what == "document" for event in events):
         # The event gives the document's date.
         place = f"{first.clause.citation.document}, {first.clause.citation.section}"
     return ChangeText(texts, quote, place, clauses)
 
 
-def _find_table_citation(events: Sequence[PolicyEvent]) -> CitationText | None:
+def _find_table_citation(events: Sequence[PolicyEvent]) -> words.CitationText | None:
     for event in events:
         if event.citation is not None and event.document is not None:
-            return describe_citation(event.citation, event.document, event.document.confidence)
+            return words.describe_citation(event.citation, event.document, event.document.confidence)
     return None
 
 
@@ -136,8 +130,8 @@ def describe_event(event: PolicyEvent, day: str) -> str:
     if event.what == "document" and event.document is not None:
         known = f"was published on {since}" if event.document.published == day else f"is used from {since} (exact publication date unknown)"
         kind = {"published": known, "begins": f"is in effect from {since}", "ends": f"is in effect until {before}"}[event.kind]
-        confidence = CONFIDENCE_WORDS[event.document.confidence]
-        date = f"{describe_revision(event.document)}{'; ' + confidence if confidence else ''}"
+        confidence = words.CONFIDENCE_WORDS[event.document.confidence]
+        date = f"{words.describe_revision(event.document)}{'; ' + confidence if confidence else ''}"
         return f"document {event.document.id} {kind}: {event.document.title} ({date}){through}"
     kind = {"published": f"was published on {since}", "withdrawn": f"was withdrawn on {since}", "begins": f"is in effect from {since}"}.get(
         event.kind, f"is in effect until {before}"

@@ -10,15 +10,7 @@ from supportable.evidence.names.keys import label
 from supportable.facts.conditions import Condition, Order
 from supportable.facts.scopes import KnownValues, atoms_of, fits, truth_for
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, any_of
-from supportable.policy.tables.procedures import (
-    Instruction,
-    NoteKind,
-    Procedure,
-    ProcedureNote,
-    WorkPhase,
-    join_instructions,
-    procedure_notes,
-)
+from supportable.policy.tables import procedures
 from supportable.upgrades.parts import Prerequisite, PrerequisiteState
 from supportable.upgrades.releases import release_name
 
@@ -32,22 +24,24 @@ class UpgradeSituation(NamedTuple):
     """Whether some nodes have the new release already."""
 
 
-def fit_procedure(procedure: Procedure, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Procedure:
+def fit_procedure(procedure: procedures.Procedure, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> procedures.Procedure:
     """Return a procedure with the instructions for these nodes."""
     steps = tuple(fitted for step in procedure.steps if (fitted := _fit_instruction(step, nodes, situation)))
-    return procedure._replace(steps=steps, how=join_instructions(steps))
+    return procedure._replace(steps=steps, how=procedures.join_instructions(steps))
 
 
-def _fit_instruction(step: Instruction, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Instruction | None:
+def _fit_instruction(
+    step: procedures.Instruction, nodes: Sequence[KnownValues], situation: UpgradeSituation
+) -> procedures.Instruction | None:
     """Return an instruction with the conditions that the facts leave open in its text; `None` if they rule it out on every node."""
     applies = any_of([_evaluate_condition(step, node, situation.assumed) for node in nodes]) if step.when else TRUE
     if applies is FALSE:
         return None
     says = step.on_condition(step.if_resumed if situation.is_resumed else "", step.if_unknown if applies is UNKNOWN else "")
-    return Instruction(says, step.part)
+    return procedures.Instruction(says, step.part)
 
 
-def _evaluate_condition(step: Instruction, node: KnownValues, assumed: Collection[str]) -> Truth:
+def _evaluate_condition(step: procedures.Instruction, node: KnownValues, assumed: Collection[str]) -> Truth:
     stated = {field: value for field, value in node.items() if field not in assumed}
     truths = (truth_for(condition, stated) for condition in step.when)
     return next((truth for truth in truths if truth is not UNKNOWN), UNKNOWN)
@@ -58,7 +52,7 @@ def prerequisites_of(
 ) -> list[Prerequisite]:
     """Return the lines of the notes on changing a field directly. Of several that say the same, the first that fits counts."""
     by_text: dict[str, Prerequisite] = {}
-    for note in procedure_notes():
+    for note in procedures.procedure_notes():
         if note.field != field or note.beside != new_cluster:
             continue
         if note.most_nodes and not 0 < node_count <= note.most_nodes:
@@ -71,15 +65,15 @@ def prerequisites_of(
     return list(by_text.values())
 
 
-def _list_lines(note: ProcedureNote, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Iterator[Prerequisite]:
+def _list_lines(note: procedures.ProcedureNote, nodes: Sequence[KnownValues], situation: UpgradeSituation) -> Iterator[Prerequisite]:
     """Yield the instructions of a note that concern these nodes."""
     state, contradicting = _check(note, nodes)
     for step in note.steps:
         fitted = _fit_instruction(step, nodes, situation)
         if fitted is None:
             continue
-        kind = NoteKind.WARNING if step.part in (WorkPhase.WARNING, WorkPhase.DATA_LOSS) else note.kind
-        if kind is NoteKind.PREREQUISITE and step.part is WorkPhase.BEFORE:
+        kind = procedures.NoteKind.WARNING if step.part in (procedures.WorkPhase.WARNING, procedures.WorkPhase.DATA_LOSS) else note.kind
+        if kind is procedures.NoteKind.PREREQUISITE and step.part is procedures.WorkPhase.BEFORE:
             yield Prerequisite(fitted.says, note.source, state, contradicting)
         elif state is not PrerequisiteState.MET:
             # Facts can rule out the other lines, but these never stop a change.
@@ -88,11 +82,11 @@ def _list_lines(note: ProcedureNote, nodes: Sequence[KnownValues], situation: Up
 
 def without_migration_notes(prerequisites: Sequence[Prerequisite]) -> tuple[Prerequisite, ...]:
     """Return the notes for a new cluster that also concern a node which is reinstalled in its old one."""
-    others = (note for note in prerequisites if note.part is not WorkPhase.DATA_LOSS)
-    return tuple(note for note in others if note.kind is NoteKind.WARNING or note.state is PrerequisiteState.CONTRADICTED)
+    others = (note for note in prerequisites if note.part is not procedures.WorkPhase.DATA_LOSS)
+    return tuple(note for note in others if note.kind is procedures.NoteKind.WARNING or note.state is PrerequisiteState.CONTRADICTED)
 
 
-def _check(note: ProcedureNote, nodes: Sequence[KnownValues]) -> tuple[PrerequisiteState, str]:
+def _check(note: procedures.ProcedureNote, nodes: Sequence[KnownValues]) -> tuple[PrerequisiteState, str]:
     """Return the state of a note, and the facts that contradict it: one node is enough for that, and all must meet it."""
     if note.requires is None:
         return PrerequisiteState.UNCHECKED, ""

@@ -16,17 +16,11 @@ from supportable.answer.answer import Answer
 from supportable.answer.caveats import End, EndKind
 from supportable.answer.groups import Group, is_soon, time_left
 from supportable.answer.next_step import NextStep
+from supportable.answer.output import next_step_words
 from supportable.answer.output.evidence_words import describe_evidence
 from supportable.answer.output.follow_up import FollowUp
 from supportable.answer.output.headline import NO_RULE, as_sentence
 from supportable.answer.output.mix_words import list_lags_to_finish
-from supportable.answer.output.next_step_words import (
-    describe_due,
-    describe_extensions,
-    describe_urgent_extensions,
-    label_due,
-    needs_extension_first,
-)
 from supportable.answer.output.route_words import list_moves
 from supportable.answer.parts import Assumption, ComponentNote, OpenQuestion
 from supportable.answer.stack_row import Layer, RowStatus
@@ -123,14 +117,14 @@ def has_several_problems(answer: Answer) -> bool:
 
 def urgent_entry(answer: Answer) -> LabelledEntry:
     """Return the entry "Now", on the extended support to arrange first because there is too little time for an upgrade."""
-    return LabelledEntry("Now", [describe_urgent_extensions(answer)], tone="limited")
+    return LabelledEntry("Now", [next_step_words.describe_urgent_extensions(answer)], tone="limited")
 
 
 def urgent_entries(answer: Answer) -> Iterator[LabelledEntry]:
     """Yield the `urgent_entry`, and the links for its dates if no next step further down has them."""
     yield urgent_entry(answer)
     if has_several_problems(answer):
-        urgent = {step.product for step in answer.next_steps if needs_extension_first(step)}
+        urgent = {step.product for step in answer.next_steps if next_step_words.needs_extension_first(step)}
         yield LabelledEntry("Source", _list_end_pages(answer, urgent - _list_dated_below(answer)))
 
 
@@ -162,7 +156,7 @@ def describe_missing_documents(answer: Answer) -> list[str]:
 def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -> Iterator[LabelledEntry]:
     """Yield what to do besides the fixes. The long answer has its own list of sources."""
     lags = list_lags_to_finish(answer)  # A lag is an upgrade that some nodes have not had yet.
-    yield LabelledEntry(label_due(answer), describe_due(answer, below_headline=True))
+    yield LabelledEntry(next_step_words.label_due(answer), next_step_words.describe_due(answer, below_headline=True))
     warnings = list(dict.fromkeys(text for lag in lags for text in lag.checklist.warnings))
     yield LabelledEntry("Warning", warnings, tone="limited", form=WrapMode.INSTRUCTIONS)
     if full:
@@ -174,7 +168,7 @@ def action_entries(answer: Answer, follow_up: FollowUp, *, full: bool = False) -
     yield LabelledEntry("Source", guides if full else [*guides, *_list_end_pages(answer, _list_dated_below(answer))])
     if lags or any(step.targets for step in answer.next_steps):
         yield LabelledEntry("Steps", follow_up.plan.splitlines(), form=WrapMode.COMMANDS)
-    yield LabelledEntry("Or extend", [describe_extensions(answer)])
+    yield LabelledEntry("Or extend", [next_step_words.describe_extensions(answer)])
     # The newest update of an ended application may be only for those who bought an extension, and is no fix.
     ended_rows = [row for row in answer.stack if row.ended]
     has_ended = any(row.layer is Layer.APPLICATION and not row.program for row in ended_rows)

@@ -5,24 +5,13 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.answer import Answer
+from supportable.answer.output import sections
 from supportable.answer.output.entries import LabelledEntry, describe_expiry
 from supportable.answer.output.follow_up import NO_FOLLOW_UP, FollowUp
 from supportable.answer.output.layout import entry_lines, heading_lines, indent_paragraphs, join_sections
 from supportable.answer.output.problem_words import problem_entries
 from supportable.answer.output.reply_text import describe_follow_up, release_lines
 from supportable.answer.output.rule_text import Paint, procedure_lines, rule_lines
-from supportable.answer.output.sections import (
-    DatesSection,
-    EntrySection,
-    ListItem,
-    ListSection,
-    ProblemSection,
-    RuleSection,
-    Section,
-    ServerSection,
-    build_sections,
-    describe_checked_rows,
-)
 from supportable.answer.output.servers import ServerTable
 from supportable.answer.output.stack_text import stack_lines
 from supportable.answer.problem import Problem
@@ -38,11 +27,11 @@ def full_lines(
     heading = [*heading_lines(answer, name, as_of, width, paint), *indent_paragraphs(notes, width)]
     blocks: list[Iterable[str]] = [heading]
     if answer.kind == VERDICT:
-        rows = list(describe_checked_rows(answer).values())
+        rows = list(sections.describe_checked_rows(answer).values())
         blocks.append(stack_lines(rows, width, paint))
     elif not answer.passages and not answer.demand:
         blocks.append(indent_paragraphs([describe_follow_up(answer, ())], width))
-    for section in build_sections(answer, servers, follow_up=follow_up):
+    for section in sections.build_sections(answer, servers, follow_up=follow_up):
         body = _lay_out(section, answer, width, paint)
         blocks.append(add_title(section.title, body, width, paint))
     if answer.kind != VERDICT:
@@ -57,7 +46,7 @@ def add_title(title: str, body: Iterable[str], width: int, paint: Paint) -> list
     return [*heading, *lines] if lines else []
 
 
-def lay_out_list(section: ListSection, width: int) -> Iterator[str]:
+def lay_out_list(section: sections.ListSection, width: int) -> Iterator[str]:
     """Yield the items of a list, then its remarks."""
     for number, item in enumerate(section.items, 1):
         marker = f"{number}." if section.numbered else "-"
@@ -65,7 +54,7 @@ def lay_out_list(section: ListSection, width: int) -> Iterator[str]:
     yield from indent_paragraphs(section.remarks, width)
 
 
-def lay_out_item(item: ListItem, width: int, marker: str = "-") -> Iterator[str]:
+def lay_out_item(item: sections.ListItem, width: int, marker: str = "-") -> Iterator[str]:
     """Yield an item after its marker, and its detail below it."""
     indent = len(f"  {marker} ")
     text, detail = (protect_code(printable(part), width - indent) for part in item)
@@ -74,19 +63,19 @@ def lay_out_item(item: ListItem, width: int, marker: str = "-") -> Iterator[str]
     yield from wrap_lines(detail, width, indent, indent)
 
 
-def _lay_out(section: Section, answer: Answer, width: int, paint: Paint) -> Iterable[str]:
+def _lay_out(section: sections.Section, answer: Answer, width: int, paint: Paint) -> Iterable[str]:
     match section:
-        case ListSection():
+        case sections.ListSection():
             return lay_out_list(section, width)
-        case ProblemSection():
+        case sections.ProblemSection():
             return join_sections([_lay_out_problem(same_problems, width, paint) for same_problems in section.items])
-        case RuleSection():
+        case sections.RuleSection():
             return _lay_out_rules(section, answer, width, paint)
-        case EntrySection():
+        case sections.EntrySection():
             return entry_lines(section.items, width, paint)
-        case DatesSection():
+        case sections.DatesSection():
             return indent_paragraphs([" ".join(section.items)], width)
-        case ServerSection():
+        case sections.ServerSection():
             return _lay_out_servers(section, width)
 
 
@@ -96,7 +85,7 @@ def _lay_out_problem(same_problems: Sequence[Problem], width: int, paint: Paint)
     return entry_lines([*problem_entries(same_problems, full=True), rules], width, paint)
 
 
-def _lay_out_rules(section: RuleSection, answer: Answer, width: int, paint: Paint) -> Iterator[str]:
+def _lay_out_rules(section: sections.RuleSection, answer: Answer, width: int, paint: Paint) -> Iterator[str]:
     rules = dict(enumerate(section.items, 1))
     if answer.kind == PROCESS:
         yield from procedure_lines(rules, width)
@@ -108,7 +97,7 @@ def _lay_out_rules(section: RuleSection, answer: Answer, width: int, paint: Pain
         yield from indent_paragraphs([describe_follow_up(answer, rules)], width)
 
 
-def _lay_out_servers(section: ServerSection, width: int) -> Iterator[str]:
+def _lay_out_servers(section: sections.ServerSection, width: int) -> Iterator[str]:
     """Yield one item for all servers that are alike: a terminal has no room for the table."""
     names_by_facts: dict[str, list[str]] = {}
     for name, values in section.items:
@@ -116,4 +105,4 @@ def _lay_out_servers(section: ServerSection, width: int) -> Iterator[str]:
         facts = "; ".join(f"{heading}: {value}" for heading, value in cells)
         names_by_facts.setdefault(facts, []).append(name)
     for facts, names in names_by_facts.items():
-        yield from lay_out_item(ListItem(", ".join(names), facts), width)
+        yield from lay_out_item(sections.ListItem(", ".join(names), facts), width)

@@ -8,19 +8,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from typing import Any
 
+from supportable.answer import parts
 from supportable.answer.answer import Answer
 from supportable.answer.locations import Location
 from supportable.answer.next_step import NextStep, Target
-from supportable.answer.parts import (
-    Assumption,
-    ComponentNote,
-    EvidenceNotes,
-    Passage,
-    Rule,
-    UnderstoodPhrase,
-    Update,
-    UpdateLevel,
-)
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import StackRow
 from supportable.answer.status import ONE_SYSTEM
@@ -91,21 +82,21 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
     return {key: value for key, value in optional.items() if value}
 
 
-def _understood(part: UnderstoodPhrase) -> dict[str, Any]:
+def _understood(part: parts.UnderstoodPhrase) -> dict[str, Any]:
     fields = {name: _value(value) for name, value in part.fields.items()}
     return {"words": part.words, "text": part.text, "fields": fields, "implied": part.implied}
 
 
-def _update_level(level: UpdateLevel) -> dict[str, Any]:
+def _update_level(level: parts.UpdateLevel) -> dict[str, Any]:
     installed, newest = _update(level.installed), _update(level.newest)
     return {"installed": installed, "newest": newest, "branch": level.branch, "as_of": level.as_of, "text": level.text}
 
 
-def _update(update: Update) -> dict[str, Any]:
+def _update(update: parts.Update) -> dict[str, Any]:
     return {"name": update.name, "build": update.build, "released": update.released}
 
 
-def rule_to_json(rule: Rule) -> dict[str, Any]:
+def rule_to_json(rule: parts.Rule) -> dict[str, Any]:
     """Return a rule that search found as plain values."""
     return {
         **_quotation(rule),
@@ -177,7 +168,7 @@ def _target(target: Target) -> dict[str, Any]:
     }
 
 
-def _evidence(notes: EvidenceNotes) -> dict[str, object]:
+def _evidence(notes: parts.EvidenceNotes) -> dict[str, object]:
     lists: dict[str, object] = {
         "collected_on": list(notes.collected_on),
         "missing": list(notes.missing),
@@ -193,7 +184,7 @@ def _evidence(notes: EvidenceNotes) -> dict[str, object]:
     return lists if any(lists.values()) else {}
 
 
-def _quotation(cited: Passage | Rule | ComponentNote) -> dict[str, Any]:
+def _quotation(cited: parts.Passage | parts.Rule | parts.ComponentNote) -> dict[str, Any]:
     return {"issuer": cited.issuer, "clause": cited.clause, "text": cited.text, "document": cited.document, "address": cited.address}
 
 
@@ -227,7 +218,7 @@ def _where(places: Iterable[Location]) -> list[dict[str, Any]]:
     return [{"file": place.file, "line": place.line} if place.words is None else {"file": None, "words": place.words} for place in places]
 
 
-def _assumed(assumption: Assumption) -> dict[str, Any]:
+def _assumed(assumption: parts.Assumption) -> dict[str, Any]:
     return {
         "text": assumption.text,
         "fields": list(assumption.fields),

@@ -21,15 +21,8 @@ from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.locations import location_of
 from supportable.answer.problem import Problem
 from supportable.answer.problems.failures import Failure
+from supportable.answer.programs import placing
 from supportable.answer.programs.judged import JudgedProgram
-from supportable.answer.programs.placing import (
-    PlacedProgram,
-    choose_surest,
-    is_own_rule,
-    list_nodes,
-    place_applications,
-    place_other_machines,
-)
 from supportable.answer.stack_row import Layer, StackRow
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.statuses import ProductStatuses
@@ -61,17 +54,17 @@ _Assessment = TypeVar("_Assessment", bound=_Assessed)
 class RuledProgram(JudgedProgram, Generic[_Assessment]):
     """A program whose release a pack knows. `assessment` has what the rules say of a machine with only this program."""
 
-    def __init__(self, placed: PlacedProgram, assessment: _Assessment) -> None:
+    def __init__(self, placed: placing.PlacedProgram, assessment: _Assessment) -> None:
         super().__init__(placed.program, placed.field, placed.nodes, is_on_other_machine=placed.is_on_other_machine)
         self.assessment, self.names = assessment, placed.names
 
     @cached_property
     def failures(self) -> tuple[Failure, ...]:
-        return tuple(failure for failure in self.assessment.evaluated.decisive if is_own_rule(failure.outcome, self.field))
+        return tuple(failure for failure in self.assessment.evaluated.decisive if placing.is_own_rule(failure.outcome, self.field))
 
     @cached_property
     def end_dates(self) -> tuple[EndDate, ...]:
-        return tuple(end for end in self.assessment.end_dates if is_own_rule(end.rule, self.field))
+        return tuple(end for end in self.assessment.end_dates if placing.is_own_rule(end.rule, self.field))
 
     @cached_property
     def row(self) -> StackRow:
@@ -99,8 +92,8 @@ def judge_ruled_programs(
     programs: Sequence[Program], system: _Assessment, assess: Callable[[Deployment], _Assessment]
 ) -> tuple[RuledProgram[_Assessment], ...]:
     """Return the programs that a pack knows, and the releases of the system's other machines that end before its own."""
-    ruled_programs = [RuledProgram(placed, assess(placed.alone)) for placed in place_applications(programs, system.stated)]
-    for placed in place_other_machines(system.stated):
+    ruled_programs = [RuledProgram(placed, assess(placed.alone)) for placed in placing.place_applications(programs, system.stated)]
+    for placed in placing.place_other_machines(system.stated):
         other_machine = RuledProgram(placed, assess(placed.alone))
         if other_machine.failures or _ends_before(other_machine, system):
             ruled_programs.append(other_machine)
@@ -142,9 +135,11 @@ def list_undated_programs(programs: Sequence[Program], stated: Deployment) -> tu
 
     undated = []
     for _, records in sorted(records_by_name.items()):
-        program = choose_surest(records)
+        program = placing.choose_surest(records)
         where = tuple(dict.fromkeys(location_of(record.source) for record in records))
-        row = StackRow(Layer.APPLICATION, program.full_name, vendor=None, nodes=list_nodes(records, stated), where=where, program=program)
+        row = StackRow(
+            Layer.APPLICATION, program.full_name, vendor=None, nodes=placing.list_nodes(records, stated), where=where, program=program
+        )
         lacks_release = not is_unknown_software(program.full_name)
         is_accepted = not lacks_release and is_among(program.full_name, stated.accepted)
         undated.append(UndatedProgram(row, lacks_release, is_accepted))

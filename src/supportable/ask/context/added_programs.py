@@ -20,14 +20,7 @@ from supportable.ask.statements.feature_names import is_known_name
 from supportable.ask.statements.software import find_software
 from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.ask.text.text_form import TextForm, opens_a_question
-from supportable.evidence.names.applications import (
-    DESIGN_FIELDS,
-    PROGRAM_FIELDS,
-    can_run_beside,
-    choose_main,
-    is_unknown_software,
-    read_application,
-)
+from supportable.evidence.names import applications
 from supportable.evidence.names.release_names import locate_releases
 from supportable.evidence.names.written import OTHER
 from supportable.evidence.phrases.choosing import is_clustered
@@ -36,15 +29,7 @@ from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import USER_INPUT, Source
 from supportable.facts.field_names import TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.programs import Program
-from supportable.language.additions import (
-    Offsets,
-    close_gaps,
-    find_also_runs,
-    find_conjunction,
-    find_end_of_item,
-    find_it_runs,
-    list_possible_names,
-)
+from supportable.language import additions
 from supportable.language.moves import names_move
 from supportable.language.phrases import MOST_NODES, WHICH
 from supportable.language.tokens import COMMA, STOP
@@ -69,9 +54,9 @@ def separate_programs(text: str, known_facts: Fields) -> tuple[str, list[Program
     """Return a text that names only the main application, and the programs beside that."""
     releases = list(_find_releases(text))
     without_releases = blank_spans(text, [(name.start, name.end) for name in releases])
-    others = [_ProgramName(text[start:end], start, end) for start, end in list_possible_names(without_releases)]
+    others = [_ProgramName(text[start:end], start, end) for start, end in additions.list_possible_names(without_releases)]
     first: _ProgramName | None = None  # The application that the text describes.
-    added: dict[_ProgramName, Offsets] = {}  # The other names, each with the offsets of the words that add it.
+    added: dict[_ProgramName, additions.Offsets] = {}  # The other names, each with the offsets of the words that add it.
     for name in sorted([*releases, *others], key=lambda name: name.start)[:NAMES_MAX]:
         span = _find_addition(text, name, known_facts)
         if span is None and first is not None and name in releases:
@@ -91,7 +76,7 @@ def _find_releases(text: str) -> Iterator[_ProgramName]:
     for start, end in locate_releases(text):
         if longer := _REST_OF_NAME.match(text, end):
             end = longer.end()
-        if can_run_beside(read_application(text[start:end])):
+        if applications.can_run_beside(applications.read_application(text[start:end])):
             yield _ProgramName(text[start:end], start, end)
 
 
@@ -104,21 +89,23 @@ def _is_unknown_program(name: str) -> bool:
     has_own_word = not all(is_filler_word(word) or word[0].isdigit() for word in name.split())
     item = f"with {name}"
     is_third_party = bool(find_software(item, text_of(item), TextForm.DESCRIPTION, set()))
-    return has_own_word and not is_third_party and not is_known_name(name) and is_unknown_software(name)
+    return has_own_word and not is_third_party and not is_known_name(name) and applications.is_unknown_software(name)
 
 
-def _find_addition(text: str, name: _ProgramName, known_facts: Fields) -> Offsets | None:
-    if offsets := find_also_runs(text, name.start, name.end):
+def _find_addition(text: str, name: _ProgramName, known_facts: Fields) -> additions.Offsets | None:
+    if offsets := additions.find_also_runs(text, name.start, name.end):
         return offsets
     # Of a SQL Server, "It runs PostgreSQL 16" names a second program, whereas "It runs SQL Server 2019" corrects the release.
     known_product = known_facts.get(WORKLOAD_PRODUCT, OTHER)
-    is_other_product = known_product != OTHER and read_application(name.words).get(WORKLOAD_PRODUCT, known_product) != known_product
-    return find_it_runs(text, name.start, name.end) if is_other_product else None
+    is_other_product = (
+        known_product != OTHER and applications.read_application(name.words).get(WORKLOAD_PRODUCT, known_product) != known_product
+    )
+    return additions.find_it_runs(text, name.start, name.end) if is_other_product else None
 
 
-def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> Offsets | None:
+def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> additions.Offsets | None:
     """Return the offsets of "and NAME", if the words from the `first` application up to there only describe the system."""
-    conjunction_start = find_conjunction(text, first.start, name.start)
+    conjunction_start = additions.find_conjunction(text, first.start, name.start)
     if conjunction_start is None or names_move(text):
         return None
     between = text[first.start : conjunction_start]
@@ -128,12 +115,12 @@ def _find_list_item(text: str, name: _ProgramName, first: _ProgramName) -> Offse
     asks_for_rule = is_asked and "supported" not in sentence.lower()
     if asks_for_rule or not _only_describes(between):
         return None
-    if read_application(name.words)[WORKLOAD_PRODUCT] == read_application(first.words)[WORKLOAD_PRODUCT]:
+    if applications.read_application(name.words)[WORKLOAD_PRODUCT] == applications.read_application(first.words)[WORKLOAD_PRODUCT]:
         # A question asks about each release by itself, and the nodes of a cluster may differ.
         whole_reading = read_statements(text)
         if is_asked or is_clustered(whole_reading.statements, whole_reading.cues):
             return None
-    if end := find_end_of_item(text, name.end):
+    if end := additions.find_end_of_item(text, name.end):
         return conjunction_start, end
     # "A and B on RHEL 9" is one system, but "A on RHEL 9 and B on RHEL 8" is two.
     with_next_words = " ".join([name.words, *text[name.end :].split()[:2]])
@@ -149,16 +136,16 @@ def _only_describes(words: str) -> bool:
 
 
 def _remove_programs(
-    text: str, first: _ProgramName | None, added: dict[_ProgramName, Offsets], known_facts: Fields
+    text: str, first: _ProgramName | None, added: dict[_ProgramName, additions.Offsets], known_facts: Fields
 ) -> tuple[str, list[Program]]:
     """Remove the added names. The main application takes the place of the `first`, so the order of mention changes nothing."""
     names = [first, *added] if first else list(added)
     name_offsets = [added.get(name, (name.start, name.end)) for name in names]
-    remainder = read_statements(close_gaps(blank_spans(text, name_offsets)), known_facts)
+    remainder = read_statements(additions.close_gaps(blank_spans(text, name_offsets)), known_facts)
     if WHICH in remainder.cues or MOST_NODES in remainder.cues:
         return text, []  # Such a look-up is about one application.
     facts = {field: value for statement in remainder.statements for field, value in statement.all_facts.items()}
-    releases = [name for name in names if read_application(name.words)]
+    releases = [name for name in names if applications.read_application(name.words)]
     has_application = known_facts.get(WORKLOAD_PRODUCT, OTHER) != OTHER or WORKLOAD_PRODUCT in facts or TOPOLOGY in facts
     if releases and not first and not has_application:
         first = releases[0]  # "RHEL 9 cluster that also runs PostgreSQL 12"
@@ -167,16 +154,16 @@ def _remove_programs(
     main = ""
     if first:
         # An edition, a target or "or 13" belongs to the application that the text describes, which then stays.
-        has_more_words = not facts.keys().isdisjoint(PROGRAM_FIELDS) or names_move(text) or _ALTERNATIVE.match(text, first.end)
+        has_more_words = not facts.keys().isdisjoint(applications.PROGRAM_FIELDS) or names_move(text) or _ALTERNATIVE.match(text, first.end)
         main = first.words if has_more_words else _choose_name([name.words for name in releases], facts, known_facts)
         rest = rest[: first.start] + main + rest[first.end :]
-    return close_gaps(rest), [Program(name.words, Source(USER_INPUT, None, name.words)) for name in names if name.words != main]
+    return additions.close_gaps(rest), [Program(name.words, Source(USER_INPUT, None, name.words)) for name in names if name.words != main]
 
 
 def _choose_name(releases: list[str], facts: Fields, known_facts: Fields) -> str:
     """Return the release of the known system's own product, or else that of the application which a file would make the main one."""
     for name in releases:
-        if read_application(name)[WORKLOAD_PRODUCT] == known_facts.get(WORKLOAD_PRODUCT):
+        if applications.read_application(name)[WORKLOAD_PRODUCT] == known_facts.get(WORKLOAD_PRODUCT):
             return name
-    chosen = choose_main(releases, {field: facts[field] for field in DESIGN_FIELDS if field in facts})
-    return next(name for name in releases if read_application(name) == chosen)
+    chosen = applications.choose_main(releases, {field: facts[field] for field in applications.DESIGN_FIELDS if field in facts})
+    return next(name for name in releases if applications.read_application(name) == chosen)

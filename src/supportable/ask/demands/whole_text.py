@@ -16,16 +16,9 @@ from collections.abc import Mapping
 from functools import cache
 from typing import NamedTuple
 
+from supportable.ask.demands import questions
 from supportable.ask.demands.kinds import TAKE_OFF, Demand, guess_demand
 from supportable.ask.demands.named_products import find_components, list_system_names
-from supportable.ask.demands.questions import (
-    asks_if_support_may,
-    find_asked_demand,
-    mentions_support,
-    remove_failed_reproduction,
-    reports_demand,
-    split_question,
-)
 from supportable.ask.demands.support_words import categories_of, words_after_support
 from supportable.ask.deployments.reading import deployment_of_words, parse
 from supportable.ask.statements.named_kinds import find_named_kinds
@@ -104,13 +97,13 @@ def split_report(text: str) -> SplitReport:
     system: list[str] = []
     support_text: list[str] = []
     for index, sentence in enumerate(sentences_of(text)):
-        if reports_demand(sentence) or asks_if_support_may(sentence):
+        if questions.reports_demand(sentence) or questions.asks_if_support_may(sentence):
             opening, rest = _split_opening(sentence)
             if opening:
                 system.append(opening)
             support_text.append(rest)
             continue
-        may_be_about_support = bool(support_text) or (index > 0 and mentions_support(sentence))
+        may_be_about_support = bool(support_text) or (index > 0 and questions.mentions_support(sentence))
         if may_be_about_support and not _only_describes(sentence):
             support_text.append(sentence)
         else:
@@ -123,7 +116,7 @@ def _split_opening(sentence: str) -> SplitReport:
     for end in _CLAUSE_END.finditer(sentence):
         opening, rest = sentence[: end.start()], sentence[end.end() :]
         if words_after_support(words_of(rest)) is not None:
-            is_system = not reports_demand(opening) and _only_describes(opening)
+            is_system = not questions.reports_demand(opening) and _only_describes(opening)
             return SplitReport(opening, rest) if is_system else SplitReport("", sentence)
     return SplitReport("", sentence)
 
@@ -143,7 +136,7 @@ def read_whole_demand(text: str) -> Demand | None:
     sentences = sentences_of(_without_closing(support_text))
     if len(sentences) != 1 or not all(map(_only_describes, sentences_of(system)[1:])):
         return None
-    sentence = remove_failed_reproduction(sentences[0])
+    sentence = questions.remove_failed_reproduction(sentences[0])
     opening = _AUXILIARY if sentence == sentences[0] else _AFTER_OWN_TEST
     for pattern, replacement in _REWRITES:
         sentence = pattern.sub(replacement, sentence)
@@ -165,10 +158,10 @@ def read_whole_demand(text: str) -> Demand | None:
 
 def read_asked_demand(text: str) -> Demand | None:
     """Return the demand that a question names itself, or else one that is read completely."""
-    question, _ = split_question(text)
+    question, _ = questions.split_question(text)
     if guess_demand(" ".join(question)) or "send" in question:
-        demand = find_asked_demand(text)
-        if demand and demand in map(find_asked_demand, sentences_of(text)):
+        demand = questions.find_asked_demand(text)
+        if demand and demand in map(questions.find_asked_demand, sentences_of(text)):
             return demand
     return read_whole_demand(text)
 
@@ -177,8 +170,8 @@ def _without_closing(support_text: str) -> str:
     """Return a text without a last question that only points back, such as "Is that allowed?"."""
     *earlier, last = sentences_of(support_text)
     before, _, question = last.rpartition(",")
-    points_back = all(categories_of(word) & _CLOSING_CATEGORIES or mentions_support(word) for word in words_of(question))
-    if points_back and asks_if_support_may(support_text) and not guess_demand(question):
+    points_back = all(categories_of(word) & _CLOSING_CATEGORIES or questions.mentions_support(word) for word in words_of(question))
+    if points_back and questions.asks_if_support_may(support_text) and not guess_demand(question):
         return " ".join((*earlier, before)).strip()
     return support_text
 

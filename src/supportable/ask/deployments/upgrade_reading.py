@@ -12,17 +12,9 @@ from itertools import chain
 from typing import NamedTuple
 
 from supportable.ask.deployments.reading import ParsedQuestion, parse
+from supportable.facts import field_names
 from supportable.facts.deployment import Values, derive
 from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import (
-    CLUSTER_SOFTWARE,
-    HYPERVISOR,
-    HYPERVISOR_VERSION,
-    OS_MINOR_RELEASE,
-    OS_RELEASE,
-    WORKLOAD_PRODUCT,
-    WORKLOAD_RELEASE,
-)
 from supportable.facts.fields import family_of
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.releases import is_later
@@ -30,10 +22,10 @@ from supportable.upgrades.releases import is_later
 LENGTH_MAX = 160
 """A longer text says more than which two releases are meant."""
 _LEVELS = (
-    (OS_RELEASE, "nodes.os.service_pack", OS_MINOR_RELEASE),
-    (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update"),
+    (field_names.OS_RELEASE, "nodes.os.service_pack", field_names.OS_MINOR_RELEASE),
+    (field_names.WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update"),
     ("cluster.version",),
-    (HYPERVISOR_VERSION,),
+    (field_names.HYPERVISOR_VERSION,),
 )
 """For each part of a system, its release and then its updates."""
 
@@ -116,13 +108,16 @@ def _propose_targets(before: ParsedQuestion, levels: tuple[str, ...], target: st
 def _find_change(old: Values, new: Values, levels: tuple[str, ...]) -> KnownValues:
     """Return the new values of a part, if it moves to a later release or update and the products stay the same."""
     other_parts = [part for part in _LEVELS if part != levels]
-    if any(old.get(field) != new.get(field) for field in chain((WORKLOAD_PRODUCT, CLUSTER_SOFTWARE, HYPERVISOR), *other_parts)):
+    if any(
+        old.get(field) != new.get(field)
+        for field in chain((field_names.WORKLOAD_PRODUCT, field_names.CLUSTER_SOFTWARE, field_names.HYPERVISOR), *other_parts)
+    ):
         return {}
     field = next((field for field in levels if old.get(field) != new.get(field)), None)
     if field is None or field not in old or field not in new:
         return {}
     if not is_later(field, old[field], new[field]):
         return {}
-    if field == OS_RELEASE and family_of(old[field]) != family_of(new[field]):
+    if field == field_names.OS_RELEASE and family_of(old[field]) != family_of(new[field]):
         return {}
     return {level: new[level] for level in levels[levels.index(field) :] if new.get(level, ABSENT) is not ABSENT}

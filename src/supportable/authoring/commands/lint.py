@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.make import answer_of
-from supportable.authoring.checks import flaws_report
+from supportable.authoring.checks import flaws_report, topic_flaws
 from supportable.authoring.checks.clause_flaws import clause_flaws, find_conflicts
 from supportable.authoring.checks.date_flaws import copied_date_flaws, unread_release_flaws
 from supportable.authoring.checks.dead_ends import dead_ends
@@ -31,13 +31,6 @@ from supportable.authoring.checks.scope_flaws import scope_flaws
 from supportable.authoring.checks.shared_name_flaws import shared_name_flaws
 from supportable.authoring.checks.system_flaws import system_flaws
 from supportable.authoring.checks.table_flaws import table_flaws
-from supportable.authoring.checks.topic_flaws import (
-    missing_examples,
-    unevaluated_conditions,
-    unread_flaw,
-    unread_topics,
-    with_tested_topics,
-)
 from supportable.authoring.checks.trap_flaws import trap_flaws
 from supportable.authoring.checks.wording import wording_flaws
 from supportable.authoring.commands.maintenance import typical_systems
@@ -192,12 +185,12 @@ def _find_unread_topics(linted: Sequence[_LoadedPack], packs: Sequence[Path | st
     topics_by_pack = [_list_topics(loaded.folder.resolve().name) for loaded in linted]
     if with_base_pack:
         topics_by_pack[0] += _list_topics(BASE.name)
-    unread = unread_topics(chain.from_iterable(topics_by_pack), [loaded.pack for loaded in linted])
+    unread = topic_flaws.unread_topics(chain.from_iterable(topics_by_pack), [loaded.pack for loaded in linted])
     others = [folder for folder in _list_other_folders(linted, packs) if (folder / "topics").is_dir()]
-    unread = unread_topics(unread, map(without_examples, others))
+    unread = topic_flaws.unread_topics(unread, map(without_examples, others))
     flaws_by_pack = []
     for topics in topics_by_pack:
-        flaws_by_pack.append([unread_flaw(topic) for topic in unread if topic in topics])
+        flaws_by_pack.append([topic_flaws.unread_flaw(topic) for topic in unread if topic in topics])
     return flaws_by_pack
 
 
@@ -220,19 +213,19 @@ def _check_pack(loaded: _LoadedPack) -> PackLint:
     run = run_examples(pack)
     tasks = tuple(list_tasks(pack, load_work_lists(folder)))
     flaws = [flaw for matrix in pack.matrices for flaw in table_flaws(matrix)]
-    for flaw in clause_flaws(with_tested_topics(pack)).flaws:
+    for flaw in clause_flaws(topic_flaws.with_tested_topics(pack)).flaws:
         # While tasks remain, the clause for a tier may be among the sentences that are not encoded yet.
         is_excused = tasks and flaw.kind == "no clause leads there"
         flaws.append(flaw._replace(severity=NOTE) if is_excused else flaw)
     flaws += _missing_messages(pack)
     flaws += _unknown_questions(pack)
-    flaws += missing_examples(pack)
+    flaws += topic_flaws.missing_examples(pack)
     flaws += default_flaws(folder.absolute().name, defaults())
     flaws += shared_name_flaws(pack.id)
     flaws += phrase_flaws(folder.absolute().name)
     flaws += procedure_flaws(folder.absolute().name)
     flaws += wording_flaws(pack, loaded.severity)
-    flaws += unevaluated_conditions(pack, loaded.severity)
+    flaws += topic_flaws.unevaluated_conditions(pack, loaded.severity)
     flaws += _date_flaws(pack, folder, loaded.severity)
     return PackLint(
         pack=pack.id,

@@ -14,17 +14,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.authoring.commands.packs import check_generated_pack
+from supportable.authoring.importing import own_products
 from supportable.authoring.importing.life_cycle_files import refuse_to_replace, save_pack
 from supportable.authoring.importing.life_cycles import SkippedCycle
 from supportable.authoring.importing.own_packs import ImportDates, own_pack_files
-from supportable.authoring.importing.own_products import (
-    DateList,
-    OwnProduct,
-    find_unrecognised,
-    gather_products,
-    identifier_of,
-    skip_built_in,
-)
 from supportable.errors import ErrorDetail, LifeCycleError, Place, UsageError
 from supportable.files.yaml_checks import Problems
 from supportable.formatting.words import counted, day_in_words
@@ -37,7 +30,7 @@ _WIDTH = 100
 class OwnInputs(NamedTuple):
     """The files of an import, whose lists are filled file by file."""
 
-    lists: list[DateList]
+    lists: list[own_products.DateList]
     programs: list[OwnDates]
     left_out: list[SkippedCycle]
     """The releases of `programs` that cannot be used."""
@@ -52,11 +45,11 @@ def import_own(inputs: OwnInputs, folder: Path, dating: ImportDates) -> str:
     name = folder.resolve().name
     if name in (shipped.name for shipped in (BASE, *pack_folders())):
         raise UsageError(f"a pack called `{name}` would replace the built-in one", hint="specify another folder, such as `-o own-dates`")
-    if len({identifier_of(date_list.file) for date_list in inputs.lists}) < len(inputs.lists):
+    if len({own_products.identifier_of(date_list.file) for date_list in inputs.lists}) < len(inputs.lists):
         raise UsageError("two files have the same name", hint="rename one of them, because answers cite a file by its name")
-    lists = [skip_built_in(date_list) for date_list in inputs.lists]
+    lists = [own_products.skip_built_in(date_list) for date_list in inputs.lists]
     problems = Problems()
-    products = gather_products(lists, problems)
+    products = own_products.gather_products(lists, problems)
     for date_list in lists:
         _check_has_date(date_list, problems)
     if problems:
@@ -64,7 +57,7 @@ def import_own(inputs: OwnInputs, folder: Path, dating: ImportDates) -> str:
 
     files = own_pack_files(name, lists, products, inputs.programs, dating)
     check_generated_pack(name, files)
-    for release in find_unrecognised(products):
+    for release in own_products.find_unrecognised(products):
         hint = "write one release in a row, with letters and numbers, such as `7.5` or `R2024`"
         problems.add(f"`{release.name}` cannot be recognised as one release", release.place, hint)
     if problems:
@@ -75,7 +68,7 @@ def import_own(inputs: OwnInputs, folder: Path, dating: ImportDates) -> str:
     return notes + _write_report(inputs._replace(lists=lists), products, folder)
 
 
-def _check_has_date(date_list: DateList, problems: Problems) -> None:
+def _check_has_date(date_list: own_products.DateList, problems: Problems) -> None:
     """Add a problem if a list has no usable end date. If all its rows were skipped, say why the first one was."""
     if any(row.until for row in date_list.rows):
         return
@@ -87,7 +80,7 @@ def _check_has_date(date_list: DateList, problems: Problems) -> None:
     problems.add(f"no release in this file can be used; `{first.cycle}`: {first.reason}", first.place, hint)
 
 
-def _write_report(inputs: OwnInputs, products: Sequence[OwnProduct], folder: Path) -> str:
+def _write_report(inputs: OwnInputs, products: Sequence[own_products.OwnProduct], folder: Path) -> str:
     """Return what was imported and skipped. The dates of a table or a single file are listed, so that the user sees how they were read."""
     lines = []
     for product in products:

@@ -13,25 +13,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.evidence.readers.yielded import YIELDED_FIELDS
-from supportable.facts import derived
+from supportable.facts import conditions, derived
 from supportable.facts.component_tables import NameKind, products
-from supportable.facts.conditions import (
-    All,
-    Always,
-    Any,
-    Condition,
-    Count,
-    Every,
-    InMatrix,
-    Is,
-    Matrix,
-    Not,
-    Order,
-    Present,
-    Same,
-    Some,
-    holds,
-)
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import THIRD_PARTY, TOPIC_PREFIX, TOPICS
 from supportable.facts.named_components import of_product
@@ -55,37 +38,37 @@ class DetectableFacts(NamedTuple):
         """Return whether evidence can show that a topic is used."""
         return self.can_be(TRUE, topic_test(topic))
 
-    def can_be(self, truth: Truth, condition: Condition, matrices: Sequence[Matrix] = ()) -> bool:
+    def can_be(self, truth: Truth, condition: conditions.Condition, matrices: Sequence[conditions.Matrix] = ()) -> bool:
         """Return whether evidence can give a condition this `truth`. Its parts are tried separately, even if they exclude each other.
 
         `matrices` are the tables, such as those of compatible releases, to which the condition may refer.
         """
         match condition:
-            case Always():
+            case conditions.Always():
                 return condition.truth is truth
-            case Is(field) | Order(field) | Present(field):
-                return field in self.open_fields or any(holds(condition, value) is truth for value in self._values(field))
-            case Not(part):
+            case conditions.Is(field) | conditions.Order(field) | conditions.Present(field):
+                return field in self.open_fields or any(conditions.holds(condition, value) is truth for value in self._values(field))
+            case conditions.Not(part):
                 return self.can_be(negate(truth), part, matrices)
-            case All(parts) | Any(parts):
-                needs_every_part = isinstance(condition, All) == (truth is TRUE)
+            case conditions.All(parts) | conditions.Any(parts):
+                needs_every_part = isinstance(condition, conditions.All) == (truth is TRUE)
                 possible = [self.can_be(truth, part, matrices) for part in parts]
                 return all(possible) if needs_every_part else any(possible)
-            case Every(_, part) | Some(_, part):
+            case conditions.Every(_, part) | conditions.Some(_, part):
                 return self.can_be(truth, part, matrices)
-            case Same(field):
+            case conditions.Same(field):
                 return field in self.open_fields or bool(self._values(field))
-            case Count():
+            case conditions.Count():
                 return True
-            case InMatrix():
+            case conditions.InMatrix():
                 matrix = next(matrix for matrix in matrices if matrix.id == condition.matrix)
                 return self._can_decide(truth, matrix)
 
-    def _can_decide(self, truth: Truth, matrix: Matrix) -> bool:
+    def _can_decide(self, truth: Truth, matrix: conditions.Matrix) -> bool:
         """Return whether evidence can make the look-up in a table give `truth`: by matching a row, or by missing all rows."""
         row_conditions = []
         for row in matrix.rows:
-            condition = All(tuple(cell for cell in row.cells if cell is not None))
+            condition = conditions.All(tuple(cell for cell in row.cells if cell is not None))
             row_conditions.append(condition)
             # A row with an end date can give both results: it lists a combination until then, and excludes it afterwards.
             gives_truth = row.listed == (truth is TRUE) or row.dates.until

@@ -16,14 +16,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, islice, product
 from typing import NamedTuple
 
-from supportable.authoring.coverage.example_systems import (
-    REQUIRED_FIELDS,
-    Facts,
-    any_document_applies,
-    is_possible,
-    values_to_try,
-    witness_of,
-)
+from supportable.authoring.coverage import example_systems
 from supportable.authoring.coverage.party_duties import DutyExplorer, DutyTruths, GapKey, truths_of
 from supportable.case.rehearsal.gaps import Gap
 from supportable.facts.component import CLUSTER_SERVICE, Component
@@ -54,9 +47,9 @@ class SupportGap(NamedTuple):
     provider: str
     issue: str
     gap: Gap
-    witness: Facts
+    witness: example_systems.Facts
     groups: int
-    other_witnesses: tuple[Facts, ...] = ()
+    other_witnesses: tuple[example_systems.Facts, ...] = ()
     component: Component = CLUSTER_SERVICE
 
 
@@ -128,7 +121,7 @@ def _find_case_gaps(searches: Sequence[DutyExplorer], limit: int) -> tuple[list[
     return in_order, tried_count, len(groups)
 
 
-def _every_combination(searches: Sequence[DutyExplorer]) -> Iterator[tuple[DutyExplorer, str, Facts]]:
+def _every_combination(searches: Sequence[DutyExplorer]) -> Iterator[tuple[DutyExplorer, str, example_systems.Facts]]:
     for search in searches:
         for issuer in search.issuers:
             for facts in search.combinations(issuer):
@@ -158,7 +151,7 @@ def silent_makers(packs: Sequence[Pack]) -> list[str]:
     duties = [(duty, pack) for duty, pack in _clauses_of_kind("duty", packs) if duty.party == "cluster-vendor"]
     silent_services = []
     for service in dict.fromkeys(_services_looked_for(packs)):
-        deployment = witness_of((("cluster.service", service),))
+        deployment = example_systems.witness_of((("cluster.service", service),))
         if all(outcome_of(duty, deployment, pack.matrices) == NOT_APPLICABLE for duty, pack in duties):
             silent_services.append(service)
     return silent_services
@@ -181,18 +174,18 @@ def _uncovered_systems(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int
     Each set is a workload and a cluster service, with up to two further facts. Smaller sets are tried first.
     """
     requirements = _clauses_of_kind("requirement", (compiled.pack for compiled in packs))
-    values = values_to_try(requirements)
+    values = example_systems.values_to_try(requirements)
     starts = []
-    for pair in product(*(values[name] for name in REQUIRED_FIELDS)):
-        start = tuple(zip(REQUIRED_FIELDS, pair, strict=True))
-        if is_possible(dict(start)):
+    for pair in product(*(values[name] for name in example_systems.REQUIRED_FIELDS)):
+        start = tuple(zip(example_systems.REQUIRED_FIELDS, pair, strict=True))
+        if example_systems.is_possible(dict(start)):
             starts.append(start)
     further_fact_sets = list(_further_facts(values))
-    uncovered: list[Facts] = []
+    uncovered: list[example_systems.Facts] = []
     for extra_facts, start in islice(product(further_fact_sets, starts), FACT_SETS_MAX):
         facts = (*start, *extra_facts)
         has_smaller_witness = any(set(witness) <= set(facts) for witness in uncovered)
-        if not has_smaller_witness and not any_document_applies(facts, packs):
+        if not has_smaller_witness and not example_systems.any_document_applies(facts, packs):
             uncovered.append(facts)
     total = len(further_fact_sets) * len(starts)
     if not uncovered:
@@ -204,9 +197,9 @@ def _uncovered_systems(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int
     return [support_gap], total
 
 
-def _further_facts(values: Mapping[str, tuple[Value | Absence, ...]]) -> Iterator[Facts]:
+def _further_facts(values: Mapping[str, tuple[Value | Absence, ...]]) -> Iterator[example_systems.Facts]:
     """Yield sets of up to two facts other than workload and cluster service, smallest first."""
-    other_fields = [name for name in values if name not in REQUIRED_FIELDS]
+    other_fields = [name for name in values if name not in example_systems.REQUIRED_FIELDS]
     others = [(name, value) for name in other_fields for value in values[name]]
     for size in range(3):
         for extra_facts in combinations(others, size):

@@ -14,15 +14,7 @@ from itertools import product
 from math import prod
 from typing import NamedTuple
 
-from supportable.authoring.coverage.example_systems import (
-    REQUIRED_FIELDS,
-    SYSTEM_KIND_FIELDS,
-    Facts,
-    any_document_applies,
-    is_possible,
-    values_to_try,
-    witness_of,
-)
+from supportable.authoring.coverage import example_systems
 from supportable.case.duties.actions import ACTS, HELP, duty_for
 from supportable.case.duties.rules import CaseState, Duty
 from supportable.case.rehearsal.exploration import explore
@@ -65,16 +57,16 @@ class DutyExplorer:
         # By issuer: the duties that count in its cases, the values that they tell apart, and the kinds of system with those values.
         self._duty_indexes: dict[str, list[int]] = {}
         self.values: dict[str, dict[str, tuple[Value | Absence, ...]]] = {}
-        self._systems: dict[str, list[Facts]] = {}
+        self._systems: dict[str, list[example_systems.Facts]] = {}
         for issuer in self.issuers:
             # What other issuers say of a third party such as the `cluster-vendor` counts too. Their customers and staff are no parties.
             indexes = [index for index, (duty, pack) in enumerate(self._clauses) if pack.issuer == issuer or duty.party in VENDORS]
             self._duty_indexes[issuer] = indexes
-            self.values[issuer] = values_to_try(self._clauses[index] for index in indexes)
+            self.values[issuer] = example_systems.values_to_try(self._clauses[index] for index in indexes)
             self._systems[issuer] = _possible_systems(self.values[issuer])
         self._gaps_cache: dict[tuple[str, tuple[DutyTruths, ...]], dict[GapKey, Gap]] = {}
 
-    def combinations(self, issuer: str) -> Iterator[Facts]:
+    def combinations(self, issuer: str) -> Iterator[example_systems.Facts]:
         """Yield each kind of system (product, cluster service and so on) with each choice of the other facts that the duties read."""
         for system in self._systems[issuer]:
             for further_facts in product(*self._further_choices(issuer)):
@@ -83,17 +75,17 @@ class DutyExplorer:
     def count_combinations(self, issuer: str) -> int:
         return len(self._systems[issuer]) * prod(map(len, self._further_choices(issuer)))
 
-    def _further_choices(self, issuer: str) -> list[Facts]:
+    def _further_choices(self, issuer: str) -> list[example_systems.Facts]:
         """Return the facts to choose from, for each field that does not say what kind of system it is."""
         choices = []
         for name, values in self.values[issuer].items():
-            if name not in SYSTEM_KIND_FIELDS:
+            if name not in example_systems.SYSTEM_KIND_FIELDS:
                 choices.append(tuple((name, value) for value in values))
         return choices
 
-    def duties(self, issuer: str, facts: Facts) -> tuple[Duty, ...]:
+    def duties(self, issuer: str, facts: example_systems.Facts) -> tuple[Duty, ...]:
         """Return the duties in a case with an issuer, each with whether it applies to a system."""
-        deployment = witness_of(facts)
+        deployment = example_systems.witness_of(facts)
         applies = self._evaluate_duties(deployment)
         when_removed = self._evaluate_duties(without_component(deployment, self.component))
         duties = []
@@ -108,14 +100,14 @@ class DutyExplorer:
         codes = (code for compiled in self._duty_packs for code in compiled.run(deployment.values, listings).outcomes)
         return [_TRUTH_OF_CODE.get(code, UNKNOWN) for code in codes]
 
-    def may_apply(self, issuer: str, facts: Facts) -> bool:
+    def may_apply(self, issuer: str, facts: example_systems.Facts) -> bool:
         """Return whether an issuer is involved in a system, and one of its documents applies."""
         # A vocabulary may say under `involved` which systems concern its issuer. Without that, its documents alone decide.
         conditions_by_issuer = involved_issuers()
         if issuer in conditions_by_issuer and not any(fits(when, dict(facts)) for when in conditions_by_issuer[issuer]):
             return False
         own_packs = [compiled for compiled in self._packs if compiled.pack.issuer == issuer]
-        return any_document_applies(facts, own_packs)
+        return example_systems.any_document_applies(facts, own_packs)
 
     def gaps(self, issuer: str, duties: tuple[Duty, ...]) -> dict[GapKey, Gap]:
         """Return the gaps that the duties leave, for an issue that is related to the workload and for one that is not."""
@@ -124,7 +116,7 @@ class DutyExplorer:
             self._gaps_cache[key] = dict(_explore_gaps(duties))
         return self._gaps_cache[key]
 
-    def smallest_witness(self, issuer: str, facts: Facts, key: GapKey) -> tuple[Facts, Gap]:
+    def smallest_witness(self, issuer: str, facts: example_systems.Facts, key: GapKey) -> tuple[example_systems.Facts, Gap]:
         """Drop each fact without which a gap still shows. Return the remaining facts, and the gap for those."""
         original_duties = self.duties(issuer, facts)
         witness, gap = facts, self.gaps(issuer, original_duties)[key]
@@ -132,7 +124,7 @@ class DutyExplorer:
         # Drop the last facts first: the fewest clauses read them.
         for field, value in reversed(facts):
             fewer_facts = tuple(fact for fact in witness if fact != (field, value))
-            if field in REQUIRED_FIELDS or not self.may_apply(issuer, fewer_facts):
+            if field in example_systems.REQUIRED_FIELDS or not self.may_apply(issuer, fewer_facts):
                 continue
             duties = self.duties(issuer, fewer_facts)
             # A `Duty` includes whether it applies. So this keeps the facts that the cited clauses need: the hypervisor, for VMware's.
@@ -194,21 +186,21 @@ def _gap_key(issue: str, gap: Gap) -> GapKey:
     return GapKey(issue, gap.kind, tuple(clause.id for clause in gap.clauses))
 
 
-def _possible_systems(values: Mapping[str, tuple[Value | Absence, ...]]) -> list[Facts]:
+def _possible_systems(values: Mapping[str, tuple[Value | Absence, ...]]) -> list[example_systems.Facts]:
     """Combine the values that say what kind of system it is, field by field, without absurd ones such as Exchange on Pacemaker."""
-    systems: list[Facts] = [()]
+    systems: list[example_systems.Facts] = [()]
     for name in values:
-        if name not in SYSTEM_KIND_FIELDS:
+        if name not in example_systems.SYSTEM_KIND_FIELDS:
             continue
-        if name in REQUIRED_FIELDS:
+        if name in example_systems.REQUIRED_FIELDS:
             # The value that stands for all products which no clause names may be compatible with nothing, so add `other`.
             choices = dict.fromkeys((*values[name], "other"))
         else:
             choices = dict.fromkeys(reversed(values[name]))  # Newer releases first.
-        extended_systems: list[Facts] = []
+        extended_systems: list[example_systems.Facts] = []
         for system in systems:
             extended = [(*system, (name, value)) for value in choices]
-            possible = [facts for facts in extended if is_possible(dict(facts))]
+            possible = [facts for facts in extended if example_systems.is_possible(dict(facts))]
             # If no value of this field fits the system, the field stays unknown.
             extended_systems += possible or [system]
         systems = extended_systems

@@ -14,17 +14,9 @@ import re
 from collections.abc import Sequence
 from textwrap import indent
 
+from supportable.authoring.importing import life_cycle_phases
 from supportable.authoring.importing.life_cycle_clauses import write_clauses
 from supportable.authoring.importing.life_cycle_earlier import earlier_releases
-from supportable.authoring.importing.life_cycle_phases import (
-    ENDLESS_TIER,
-    PRODUCT_ALONE,
-    SECURITY_ENDED,
-    has_extended_support,
-    has_release_dates,
-    list_endings,
-    tier_after_end,
-)
 from supportable.authoring.importing.life_cycle_products import TIERS
 from supportable.authoring.importing.life_cycle_tables import end_table, extended_support_table, quoted, release_entries, unreleased_table
 from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle
@@ -34,7 +26,7 @@ LICENCE = "# Data of endoflife.date, Copyright 2020 endoflife.date contributors,
 _DAY = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}")
 _TIERS = {
     **TIERS,
-    SECURITY_ENDED: """\
+    life_cycle_phases.SECURITY_ENDED: """\
 label: partly supported, with no commitment to security fixes
 level: limited
 why: >-
@@ -81,13 +73,13 @@ def _write_product_files(life_cycle: LifeCycle, retrieved: str, as_of: str | Non
         f"vocabulary/{product}-releases.yaml": release_entries(life_cycle, as_of),
         f"clauses/{product}.yaml": write_clauses(life_cycle, retrieved, day_of_data),
     }
-    endings = list_endings(life_cycle)
+    endings = life_cycle_phases.list_endings(life_cycle)
     for ending in endings:
         suffix = "" if ending.is_end_of_support else f"-{ending.table}"
         files[f"matrices/{product}{suffix}.yaml"] = end_table(life_cycle, ending.table, ending.rows, retrieved, day_of_data)
-    if has_extended_support(life_cycle):
+    if life_cycle_phases.has_extended_support(life_cycle):
         files[f"matrices/{product}-additions.yaml"] = extended_support_table(life_cycle)
-    if has_release_dates(life_cycle):
+    if life_cycle_phases.has_release_dates(life_cycle):
         files[f"matrices/{product}-not-out.yaml"] = unreleased_table(life_cycle)
     final_tier = endings[-1].tier
     if (earlier := earlier_releases(life_cycle, final_tier)) is not None:
@@ -126,12 +118,12 @@ tiers:
     why: The release's end-of-support date has not passed, or the data gives none.
 """
     if any(life_cycle.product.product_alone for life_cycle in life_cycles):
-        text += _write_tier(PRODUCT_ALONE)
-    tiers_after_end = {tier for tier in map(tier_after_end, life_cycles) if tier is not None}
+        text += _write_tier(life_cycle_phases.PRODUCT_ALONE)
+    tiers_after_end = {tier for tier in map(life_cycle_phases.tier_after_end, life_cycles) if tier is not None}
     text += "".join(map(_write_tier, sorted(tiers_after_end)))
-    endings = [ending for life_cycle in life_cycles for ending in list_endings(life_cycle)]
+    endings = [ending for life_cycle in life_cycles for ending in life_cycle_phases.list_endings(life_cycle)]
     if any(ending.tier == "ended" for ending in endings):
-        follows_other_tier = bool(tiers_after_end - {ENDLESS_TIER})
+        follows_other_tier = bool(tiers_after_end - {life_cycle_phases.ENDLESS_TIER})
         text += _ENDED.format(why=_ENDED_AFTER_WHY if follows_other_tier else _ENDED_WHY)
     return text
 

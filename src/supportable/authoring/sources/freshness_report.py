@@ -10,27 +10,19 @@ import json
 import shlex
 from collections.abc import Iterator, Sequence
 
-from supportable.authoring.sources.freshness import (
-    CHANGED,
-    GONE,
-    NOT_COMPARED,
-    UNCHANGED,
-    Clone,
-    DocumentComparison,
-    Freshness,
-)
+from supportable.authoring.sources import freshness
 from supportable.authoring.sources.review_report import item_json, item_lines
 from supportable.formatting.words import counted, printable, wrap_lines
 
 SCHEMA = "supportable/freshness/1"
 
 
-def render(report: Freshness, width: int) -> str:
+def render(report: freshness.Freshness, width: int) -> str:
     """Return the report as text: what needs attention first."""
     documents = report.compared
     sections = [list(_summary(report, width))]
     for document in documents:
-        if document.state in (CHANGED, GONE):
+        if document.state in (freshness.CHANGED, freshness.GONE):
             sections.append(list(_changed_document_lines(document, width)))
     misquoted = [f'{misquotation.clause}: "{misquotation.why}"' for document in documents for misquotation in document.misquoted]
     # Only a repository that was cloned has a `day`.
@@ -48,12 +40,12 @@ def render(report: Freshness, width: int) -> str:
     return "\n\n".join("\n".join(lines) for lines in sections if lines) + "\n"
 
 
-def _summary(report: Freshness, width: int) -> Iterator[str]:
+def _summary(report: freshness.Freshness, width: int) -> Iterator[str]:
     documents = report.compared
     states = [document.state for document in documents]
-    counts = [f"{states.count(state)} {state}" for state in (UNCHANGED, CHANGED, GONE)]
-    if NOT_COMPARED in states:
-        counts.append(f"{states.count(NOT_COMPARED)} {NOT_COMPARED}")
+    counts = [f"{states.count(state)} {state}" for state in (freshness.UNCHANGED, freshness.CHANGED, freshness.GONE)]
+    if freshness.NOT_COMPARED in states:
+        counts.append(f"{states.count(freshness.NOT_COMPARED)} {freshness.NOT_COMPARED}")
     yield from wrap_lines(f"{counted(len(documents), 'document')} of these packs are in a public repository: {', '.join(counts)}.", width)
     if quotations := sum(document.quotations for document in documents):
         missing = sum(len(document.misquoted) for document in documents)
@@ -72,31 +64,31 @@ def _section(title: str, entries: Sequence[str], width: int) -> list[str]:
     return lines
 
 
-def _harmless_changes(documents: Sequence[DocumentComparison]) -> list[str]:
+def _harmless_changes(documents: Sequence[freshness.DocumentComparison]) -> list[str]:
     """List the documents that were edited, but count as unchanged because no edit needs a review."""
-    unchanged = [document for document in documents if document.state == UNCHANGED]
+    unchanged = [document for document in documents if document.state == freshness.UNCHANGED]
     edited = [document for document in unchanged if document.lines]
     return [f"{document.source.document}: {_diff_command(document)}" for document in edited]
 
 
-def _reasons_not_compared(report: Freshness) -> list[str]:
+def _reasons_not_compared(report: freshness.Freshness) -> list[str]:
     """A missing clone is not among the reasons: it has its own section."""
     cloned = {clone.repository for clone in report.clones if clone.day}
-    not_compared = [document for document in report.compared if document.state == NOT_COMPARED]
+    not_compared = [document for document in report.compared if document.state == freshness.NOT_COMPARED]
     return sorted({document.note for document in not_compared if document.source.repository in cloned})
 
 
-def _clone_command(clone: Clone, sources: str) -> str:
+def _clone_command(clone: freshness.Clone, sources: str) -> str:
     return shlex.join(["git", "clone", f"https://github.com/{clone.repository}", f"{sources}/{clone.repository}"])
 
 
-def _clone_commands(report: Freshness) -> list[str]:
+def _clone_commands(report: freshness.Freshness) -> list[str]:
     """These lines are not wrapped, so that they can be pasted."""
     commands = [f"  {_clone_command(clone, report.sources)}" for clone in report.clones if not clone.day]
     return [f"Create these clones, then run again with `--sources {report.sources}`:", *commands] if commands else []
 
 
-def _changed_document_lines(document: DocumentComparison, width: int) -> Iterator[str]:
+def _changed_document_lines(document: freshness.DocumentComparison, width: int) -> Iterator[str]:
     yield from wrap_lines(f"{document.state}: {document.source.document} ({document.pack})", width, 0, 2)
     note = f"; {document.note}" if document.note else ""
     yield from wrap_lines(f"{document.source.repository}, {document.source.path}{note}", width, 2, 4)
@@ -108,13 +100,13 @@ def _changed_document_lines(document: DocumentComparison, width: int) -> Iterato
         yield from wrap_lines(f"The whole difference: {_diff_command(document)}", width, 2, 4)
 
 
-def _diff_command(document: DocumentComparison) -> str:
+def _diff_command(document: freshness.DocumentComparison) -> str:
     """Return the command that shows the whole difference, to be run in the clone."""
     newest = f"origin/{document.source.branch}" if document.source.branch else "HEAD"
     return f"`git diff {document.source.commit[:12]} {newest} -- {document.source.path}`"
 
 
-def render_json(report: Freshness) -> str:
+def render_json(report: freshness.Freshness) -> str:
     """Return the documents as JSON."""
     documents = [_document_json(document) for document in report.compared]
     clones = []
@@ -129,7 +121,7 @@ def render_json(report: Freshness) -> str:
     return json.dumps(output, indent=2, ensure_ascii=False) + "\n"
 
 
-def _document_json(document: DocumentComparison) -> dict[str, object]:
+def _document_json(document: freshness.DocumentComparison) -> dict[str, object]:
     return {
         "pack": document.pack,
         "document": document.source.document,

@@ -18,18 +18,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from supportable.case.duties.actions import (
-    ACTS,
-    CUSTOMER,
-    HELP,
-    PROVIDER,
-    REPRODUCTION_REQUESTS,
-    REQUEST_UPDATE,
-    act_words,
-    is_burden,
-    is_harmless,
-    refused_by,
-)
+from supportable.case.duties import actions
 from supportable.case.duties.rules import FALSE_CONDITION_WORDS, STAGE_CONDITIONS, CaseState, DutyStatus
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of
@@ -68,22 +57,22 @@ class Objection(NamedTuple):
 def find_objections(party_duties: Sequence[DutyStatus], state: CaseState, act: str, component: Component) -> tuple[Objection, ...]:
     """Return the objections to an action, by the duties of the party that takes it. This is a step of `ruling_on`."""
     objections = _object_by_prohibitions(party_duties, act)
-    if refused_by(act):
+    if actions.refused_by(act):
         objections += _object_by_promises(party_duties, state, act)
-    if is_burden(act) and not objections:
+    if actions.is_burden(act) and not objections:
         objections += _object_to_burden(party_duties, act, component)
     return tuple(objection._replace(component=component) for objection in objections)
 
 
 def is_permission(duty: DutyStatus, act: str) -> bool:
     """Whether a duty allows an action while it is in effect."""
-    stronger = ACTS[act].implied_by if act in ACTS else ()
+    stronger = actions.ACTS[act].implied_by if act in actions.ACTS else ()
     return duty.clause.act in (act, *stronger) and duty.clause.modality not in _PROHIBITIONS
 
 
 def is_disclaimer(duty: Clause) -> bool:
     """Whether a duty only limits what the customer may expect, as "should not be considered the primary liaison" does."""
-    return duty.party == PROVIDER and duty.modality == "should-not" and is_harmless(duty.act)
+    return duty.party == actions.PROVIDER and duty.modality == "should-not" and actions.is_harmless(duty.act)
 
 
 def is_implied(duty: DutyStatus, act: str) -> bool:
@@ -98,15 +87,15 @@ def is_implied(duty: DutyStatus, act: str) -> bool:
     if not clause.components or clause.modality in _PROHIBITIONS:
         return False
     if act == duty.component.referral:
-        return (clause.party, clause.act) == (CUSTOMER, "engage-vendor") and clause.modality != "may"
-    same_step = {"request-reproduction": ("request-removal",), "request-removal": REPRODUCTION_REQUESTS}
-    return clause.party == PROVIDER and clause.act in same_step.get(act, ()) and "hypervisor" not in duty.component.kinds
+        return (clause.party, clause.act) == (actions.CUSTOMER, "engage-vendor") and clause.modality != "may"
+    same_step = {"request-reproduction": ("request-removal",), "request-removal": actions.REPRODUCTION_REQUESTS}
+    return clause.party == actions.PROVIDER and clause.act in same_step.get(act, ()) and "hypervisor" not in duty.component.kinds
 
 
 def is_promise(duty: DutyStatus, state: CaseState) -> bool:
     """Whether a party can be held to a duty to act while it is in effect."""
     # A vendor promises help with its own product. Only a complete procedure says what is owed once another's product is the cause.
-    is_others_fault = duty.clause.act == HELP and state.attribution == "shown" and not duty.complete
+    is_others_fault = duty.clause.act == actions.HELP and state.attribution == "shown" and not duty.complete
     return duty.is_quoted and duty.clause.modality in BINDING_MODALITIES and not is_others_fault
 
 
@@ -125,7 +114,7 @@ def _object_by_prohibitions(party_duties: Sequence[DutyStatus], act: str) -> lis
         if not prohibits_act or not duty.is_quoted or is_disclaimer(duty.clause):
             continue
         verb = "must" if duty.clause.modality == "must-not" else "should"
-        rule = f"{_describe_party(duty)} {verb} not {act_words(act, duty.component)}"
+        rule = f"{_describe_party(duty)} {verb} not {actions.act_words(act, duty.component)}"
         if duty.truth is TRUE:
             objections.append(_objection_by_duty(AGAINST, duty, act, rule))
         elif duty.truth is UNKNOWN:
@@ -135,7 +124,7 @@ def _object_by_prohibitions(party_duties: Sequence[DutyStatus], act: str) -> lis
 
 def _object_by_promises(party_duties: Sequence[DutyStatus], state: CaseState, act: str) -> list[Objection]:
     """Object to a refusal by the promises that it breaks, or else by those that it may break."""
-    refused_act = ACTS[act].refuses
+    refused_act = actions.ACTS[act].refuses
     promises = [duty for duty in party_duties if duty.clause.act == refused_act and is_promise(duty, state)]
     breaches = [
         _objection_by_duty(AGAINST, duty, act, f"{_describe_party(duty)} {duty.clause.says}") for duty in promises if duty.truth is TRUE
@@ -158,7 +147,7 @@ def _object_to_burden(party_duties: Sequence[DutyStatus], act: str, component: C
     # The steps of the complete procedure, if there is one. It is about another vendor's product, so it says nothing on whether support
     # may ask for an update of its own.
     procedure = []
-    if act != REQUEST_UPDATE:
+    if act != actions.REQUEST_UPDATE:
         procedure = [duty for duty in party_duties if duty.is_step_of_procedure]
 
     # A permission that is not in effect counts against the action only if the vendor means it as "only if".
@@ -194,10 +183,12 @@ def _unmet_conditions(permit: DutyStatus, act: str) -> tuple[tuple[str, Truth], 
 
 def _object_to_missing_step(procedure: Sequence[DutyStatus], act: str, component: Component) -> list[Objection]:
     """Return the objections to an action that a complete procedure does not mention."""
-    if ACTS[act].refuses:
+    if actions.ACTS[act].refuses:
         return []  # What is no longer promised may be refused.
-    promise = next((duty for duty in procedure if duty.clause.act == HELP), procedure[0])
-    return [_objection_by_duty(NOT_PROVIDED, promise, act, f"no rule allows {_describe_party(promise)} to {act_words(act, component)}")]
+    promise = next((duty for duty in procedure if duty.clause.act == actions.HELP), procedure[0])
+    return [
+        _objection_by_duty(NOT_PROVIDED, promise, act, f"no rule allows {_describe_party(promise)} to {actions.act_words(act, component)}")
+    ]
 
 
 def _why_not_in_effect(duty: DutyStatus) -> str:

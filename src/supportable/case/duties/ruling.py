@@ -17,17 +17,7 @@ from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
-from supportable.case.duties.actions import (
-    HELP,
-    PROVIDER,
-    REFERRAL,
-    REFUSE_TO_ASSIST,
-    REPRODUCTION,
-    WITH_OTHER_VENDOR,
-    demand_kind_of,
-    is_burden,
-    refused_by,
-)
+from supportable.case.duties import actions
 from supportable.case.duties.objections import AGAINST, NOT_PROVIDED, Objection, find_objections, is_disclaimer, is_implied, is_permission
 from supportable.case.duties.rules import CaseState, Duty, DutyStatus, duty_statuses, find_appearance_elsewhere, has_complete_procedure
 from supportable.facts.component import Component
@@ -141,15 +131,15 @@ class _Refusal(NamedTuple):
     """Why it is neither a breach nor a plain yes."""
 
 
-def ruling_on(duties: Sequence[Duty], state: CaseState, act: str, component: Component, party: str = PROVIDER) -> Ruling:
+def ruling_on(duties: Sequence[Duty], state: CaseState, act: str, component: Component, party: str = actions.PROVIDER) -> Ruling:
     """Rule on an action of a party, by default the vendor's support. `state` is the state before the action."""
-    if act in WITH_OTHER_VENDOR:
+    if act in actions.WITH_OTHER_VENDOR:
         state = state._replace(has_other_vendor=True)
     statuses = duty_statuses(duties, state)
     party_duties = [duty for duty in statuses if duty.clause.party == party]
     permissions = _find_permissions(statuses, party_duties, act, party)
     objections = find_objections(party_duties, state, act, component)
-    excuse = _find_excuse(party_duties, state, act) if objections and party == PROVIDER else None
+    excuse = _find_excuse(party_duties, state, act) if objections and party == actions.PROVIDER else None
     disclaimers = [duty for duty in party_duties if duty.clause.act == act and duty.truth is TRUE and is_disclaimer(duty.clause)]
     refusal = _assess_refusal(duties, party_duties, state, act, has_objections=bool(objections))
 
@@ -174,7 +164,7 @@ def ruling_on(duties: Sequence[Duty], state: CaseState, act: str, component: Com
 
     # A demand that has no point any more, such as the removal of what is already removed, gets no plain yes.
     moot = None
-    if party == PROVIDER:
+    if party == actions.PROVIDER:
         moot = refusal.doubt or _find_moot(duties, state, act, component)
     if moot and allowed is Allowed.YES:
         allowed = Allowed.DEPENDS
@@ -188,7 +178,7 @@ def ruling_on(duties: Sequence[Duty], state: CaseState, act: str, component: Com
         permits=permits,
         moot=moot,
         has_reason=_has_reason(state, permissions.in_effect),
-        has_no_rule=is_burden(act) and not has_rule,
+        has_no_rule=actions.is_burden(act) and not has_rule,
         excuse=excuse,
     )
 
@@ -204,13 +194,13 @@ def _is_permitted(party_duties: Sequence[DutyStatus], act: str) -> bool:
 
 def _find_excuse(party_duties: Sequence[DutyStatus], state: CaseState, act: str) -> Excuse | None:
     """Return why the objections to an action do not count as a breach, or `None` if they do."""
-    promises = [duty for duty in party_duties if duty.clause.act == HELP and duty.clause.modality in BINDING_MODALITIES]
+    promises = [duty for duty in party_duties if duty.clause.act == actions.HELP and duty.clause.modality in BINDING_MODALITIES]
     has_help_ended = any(duty.is_step_of_procedure for duty in promises) and all(duty.ended for duty in promises)
     # Assistance with the other vendor is a promise of its own, which outlasts that of troubleshooting.
-    if may_refuse_all_help(party_duties, state) or (has_help_ended and act != REFUSE_TO_ASSIST):
+    if may_refuse_all_help(party_duties, state) or (has_help_ended and act != actions.REFUSE_TO_ASSIST):
         return Excuse.NO_HELP_OWED
     referrals = [duty for duty in party_duties if duty.clause.act == act and duty.is_step_of_procedure]
-    if demand_kind_of(act) != REFERRAL or not referrals:
+    if actions.demand_kind_of(act) != actions.REFERRAL or not referrals:
         return None
     if state.went_with_removal:
         return Excuse.GONE_WITHOUT
@@ -223,18 +213,18 @@ def _assess_refusal(
     duties: Sequence[Duty], party_duties: Sequence[DutyStatus], state: CaseState, act: str, *, has_objections: bool
 ) -> _Refusal:
     """Compare a refusal with the promises of what it refuses."""
-    refused_act = refused_by(act)
+    refused_act = actions.refused_by(act)
     if not refused_act:
         return _Refusal()
     promises = [duty for duty in party_duties if duty.clause.act == refused_act and duty.clause.modality in BINDING_MODALITIES]
     procedure_promises = [duty for duty in promises if duty.is_step_of_procedure]
-    if refused_act == HELP and state.related == "no":
+    if refused_act == actions.HELP and state.related == "no":
         return _Refusal(procedure_promises, is_allowed=True)  # The issue is not related to the vendor's product.
     if not procedure_promises:
         return _Refusal()  # Outside a complete procedure, the end of a promise is no permission to refuse.
     have_promises_lapsed = all(duty.truth is not TRUE for duty in promises)
     doubt = None
-    if refused_act == HELP:
+    if refused_act == actions.HELP:
         doubt = _find_doubt_about_stopping(duties, party_duties, state, is_help_owed=has_objections)
     return _Refusal(procedure_promises, is_allowed=have_promises_lapsed, doubt=doubt)
 
@@ -243,7 +233,7 @@ def _find_permissions(statuses: Sequence[DutyStatus], party_duties: Sequence[Dut
     current_duties = [duty for duty in party_duties if not duty.replaced]
     express = [duty for duty in current_duties if is_permission(duty, act)]
     implied = []
-    if party == PROVIDER:
+    if party == actions.PROVIDER:
         implied = [duty for duty in statuses if is_implied(duty, act)]
     in_effect = [duty for duty in express if duty.truth is TRUE]
     if not in_effect:
@@ -317,14 +307,14 @@ def _find_doubt_about_stopping(
 
 def _find_moot(duties: Sequence[Duty], state: CaseState, act: str, component: Component) -> Moot | None:
     """Return the first reason why a referral, or a request to remove the component or to test without it, has no point any more."""
-    kind = demand_kind_of(act)
+    kind = actions.demand_kind_of(act)
     if not kind:
         return None
-    is_request = kind != REFERRAL  # For a removal, or for a test without the component.
+    is_request = kind != actions.REFERRAL  # For a removal, or for a test without the component.
     is_referral_to_maker = act == component.referral
     if is_request and state.removal_stage == "done":
         return Moot.REMOVED
-    if kind == REPRODUCTION and state.test_without in ("appears", "gone"):
+    if kind == actions.REPRODUCTION and state.test_without in ("appears", "gone"):
         return Moot.TESTED
     if (is_request or is_referral_to_maker) and state.attribution == "unrelated":
         return Moot.RULED_OUT

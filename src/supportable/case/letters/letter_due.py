@@ -16,19 +16,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from supportable.case.duties import components
-from supportable.case.duties.actions import (
-    ACTS,
-    HELP,
-    KINDS_OF_DEMAND,
-    PROVIDER,
-    REFERRAL,
-    REMOVAL,
-    REPRODUCTION,
-    REQUEST_UPDATE,
-    demand_kind_of,
-    refused_by,
-)
+from supportable.case.duties import actions, components
 from supportable.case.duties.objections import AGAINST, NOT_MET, NOT_PROVIDED, NOT_SHOWN, is_permission
 from supportable.case.duties.rules import NOT_REPRODUCED, CaseState, DutyStatus, duty_statuses
 from supportable.case.duties.ruling import Excuse, Ruling
@@ -41,12 +29,12 @@ from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS
 
 OBJECTION, QUESTIONS = "objection", "questions"
-LETTER_KINDS = (OBJECTION, *KINDS_OF_DEMAND, QUESTIONS, DECLINE, ENGAGE, RETURN)
+LETTER_KINDS = (OBJECTION, *actions.KINDS_OF_DEMAND, QUESTIONS, DECLINE, ENGAGE, RETURN)
 LETTER_TITLES = {
     OBJECTION: "objection concerning {component}",
-    REFERRAL: "referral to {maker}",
-    REMOVAL: "request to remove {component}",
-    REPRODUCTION: "request to reproduce the issue without {component}",
+    actions.REFERRAL: "referral to {maker}",
+    actions.REMOVAL: "request to remove {component}",
+    actions.REPRODUCTION: "request to reproduce the issue without {component}",
     QUESTIONS: "reply with questions",
     DECLINE: "reply that declines to remove {component}",
     ENGAGE: "support request to {maker}",
@@ -74,13 +62,13 @@ class DueLetter(NamedTuple):
 
     @property
     def title_template(self) -> str:
-        is_suggestion = (self.kind, self.act) == (REMOVAL, "suggest-removal")
+        is_suggestion = (self.kind, self.act) == (actions.REMOVAL, "suggest-removal")
         return "suggestion to remove {component}" if is_suggestion else LETTER_TITLES[self.kind]
 
     @property
     def is_unrecorded_demand(self) -> bool:
         """Whether the engineer has to record `act` after sending the letter."""
-        return self.done is None and self.kind in KINDS_OF_DEMAND
+        return self.done is None and self.kind in actions.KINDS_OF_DEMAND
 
     def asks_about_test(self, case: CaseFile) -> bool:
         """Whether the letter asks about a test in which the issue did not appear, because that test may not meet the policy.
@@ -105,7 +93,7 @@ def choose_letter(case: CaseFile, kind: str = "", component: str = "") -> Letter
     letters = candidates = letters_due(case, kind)
     not_yet: Iterable[str] = _explain_when_due(case, kind)
     if not kind and letters and letters[0].kind == DECLINE and case.ledger.state.removal_stage != "declined":
-        candidates = tuple(due for due in letters if due.kind not in (DECLINE, *KINDS_OF_DEMAND))
+        candidates = tuple(due for due in letters if due.kind not in (DECLINE, *actions.KINDS_OF_DEMAND))
         not_yet = ["The reply that declines says that you have decided, so it is written only if you choose it."]
     for due in candidates:
         fits_component = not component or due.component.id == case.component.id
@@ -167,12 +155,12 @@ def _do_customers_letters_lead(case: CaseFile, log: list[DatedEvent], other_lett
 def list_provider_duties(case: CaseFile, state: CaseState | None = None) -> list[DutyStatus]:
     """Return the status of the provider's duties as if the case were open, without those from replaced versions of a document."""
     open_state = (state or case.ledger.state)._replace(is_open=True)
-    return [duty for duty in duty_statuses(case.duties, open_state) if duty.clause.party == PROVIDER and not duty.replaced]
+    return [duty for duty in duty_statuses(case.duties, open_state) if duty.clause.party == actions.PROVIDER and not duty.replaced]
 
 
 def _find_objections(whole_case: CaseFile, log: list[DatedEvent]) -> Iterator[DueLetter]:
     """Yield an objection to each action of the provider that the policy objected to when it was taken, and still does."""
-    problems = [problem for problem in whole_case.conduct(today="") if problem.objection.party == PROVIDER]
+    problems = [problem for problem in whole_case.conduct(today="") if problem.objection.party == actions.PROVIDER]
     about_actions = [problem for problem in problems if problem.objection.kind != NOT_MET]
     for position, event in enumerate(log):
         objections_then = [problem.objection for problem in about_actions if problem.number == event.number]
@@ -225,16 +213,16 @@ def _is_only_our_reading(ruling: Ruling) -> bool:
     best_rule = ruling.permits[0]
     if not is_permission(best_rule, ruling.act):
         return True
-    return demand_kind_of(ruling.act) == REMOVAL and not best_rule.is_quoted
+    return actions.demand_kind_of(ruling.act) == actions.REMOVAL and not best_rule.is_quoted
 
 
 def _is_unanswered(case: CaseFile, ruling: Ruling, later_events: list[DatedEvent]) -> bool:
     """Whether nothing has settled a demand yet. New evidence (a `judged` event) settles a request for an update."""
-    if ruling.act == REQUEST_UPDATE:
+    if ruling.act == actions.REQUEST_UPDATE:
         return case.ledger.state.is_open and not any(event.kind == "judged" for event in later_events)
-    if ACTS[ruling.act].refuses == HELP:
+    if actions.ACTS[ruling.act].refuses == actions.HELP:
         return not _is_withdrawn(ruling.act, later_events)
-    if not demand_kind_of(ruling.act):
+    if not actions.demand_kind_of(ruling.act):
         return False  # Of the other demands, only a referral, a removal and a test without the component get questions.
     if case.component == CLUSTER_SERVICE:
         return False  # This is the nameless placeholder. The letter would ask about a product that nobody mentioned.
@@ -243,7 +231,7 @@ def _is_unanswered(case: CaseFile, ruling: Ruling, later_events: list[DatedEvent
 
 def _is_withdrawn(act: str, later_events: list[DatedEvent]) -> bool:
     """Whether an action is a refusal, and the provider has since reopened the case or done what it refused."""
-    refused_act = refused_by(act)
+    refused_act = actions.refused_by(act)
     if not refused_act:
         return False
     later_acts = {event.body["act"] for event in later_events if event.is_providers_action}
@@ -253,23 +241,23 @@ def _is_withdrawn(act: str, later_events: list[DatedEvent]) -> bool:
 def _was_declined(case: CaseFile, act: str) -> bool:
     """Whether the customer declined a removal, or the other vendor a referral. Its letter is then written only if asked for by kind."""
     ledger = case.ledger
-    if demand_kind_of(act) == REFERRAL:
+    if actions.demand_kind_of(act) == actions.REFERRAL:
         return ledger.vendor_reply is not None and ledger.vendor_reply.answer == "rejected" and ledger.came_back
-    return demand_kind_of(act) == REMOVAL and ledger.state.removal_stage == "declined"
+    return actions.demand_kind_of(act) == actions.REMOVAL and ledger.state.removal_stage == "declined"
 
 
 def _list_demands(case: CaseFile) -> list[str]:
     """Return the actions that have an engineer's letter, first those that the provider's rules name."""
-    clauses = [duty.clause for duty in case.duties if duty.applies is not FALSE and duty.clause.party == PROVIDER]
+    clauses = [duty.clause for duty in case.duties if duty.applies is not FALSE and duty.clause.party == actions.PROVIDER]
     acts_in_rules = [clause.act for clause in clauses if clause.modality != "must-not"]
-    return [act for act in dict.fromkeys((*acts_in_rules, *case.usual_demands)) if demand_kind_of(act)]
+    return [act for act in dict.fromkeys((*acts_in_rules, *case.usual_demands)) if actions.demand_kind_of(act)]
 
 
 def _find_engineers_letters(case: CaseFile, wanted_kind: str) -> Iterator[DueLetter]:
     """Yield a letter for each permitted demand that is recorded, that the case gives a reason for, or whose kind is `wanted_kind`."""
     event_by_act = {event.body["act"]: event for event in case.component_events if event.is_providers_action}
     for act in _list_demands(case):
-        ruling, kind = case.ruling_on(act), demand_kind_of(act)
+        ruling, kind = case.ruling_on(act), actions.demand_kind_of(act)
         has_occasion = act in event_by_act or (ruling.has_reason and ruling.stated_permits)
         is_offered = has_occasion and not _was_declined(case, act)
         if ruling.permits and (is_offered or kind == wanted_kind):
@@ -287,12 +275,12 @@ def _explain_when_due(case: CaseFile, kind: str) -> Iterator[str]:
         yield one_line(case.component.fill(f"A {LETTER_TITLES[kind]} is due {DUE_WHEN[kind]}."))
     if kind == QUESTIONS:
         yield "A reply with questions is due while a demand, referral or refusal for which no rule is known is unanswered."
-    for candidate in KINDS_OF_DEMAND:
+    for candidate in actions.KINDS_OF_DEMAND:
         if kind not in ("", candidate):
             continue
         condition_texts = _list_permitting_conditions(case, candidate)
         # A demand is moot if it has no point any more, as when the component is already removed.
-        moot = next((case.ruling_on(act).moot for act in _list_demands(case) if demand_kind_of(act) == candidate), None)
+        moot = next((case.ruling_on(act).moot for act in _list_demands(case) if actions.demand_kind_of(act) == candidate), None)
         if condition_texts and not moot:
             for number, conditions in enumerate(condition_texts):
                 subject = "It is also" if number else f"A {LETTER_TITLES[candidate]} is"
@@ -306,7 +294,7 @@ def _list_permitting_conditions(case: CaseFile, kind: str) -> list[str]:
     """Return, for each rule that may yet permit a kind of demand, what would have to be recorded."""
     condition_texts = []
     for rule in list_provider_duties(case):
-        is_about_kind = demand_kind_of(rule.clause.act) == kind and is_permission(rule, rule.clause.act)
+        is_about_kind = actions.demand_kind_of(rule.clause.act) == kind and is_permission(rule, rule.clause.act)
         if is_about_kind and not rule.ended and rule.truth is not TRUE:
             condition_texts.append(_describe_conditions(rule))
     return list(dict.fromkeys(condition_texts))

@@ -20,15 +20,7 @@ from supportable.case.duties.components import component_of, components_in, desc
 from supportable.case.duties.contracts import is_third_party_cluster
 from supportable.case.duties.rules import Duty, has_complete_procedure
 from supportable.case.duties.ruling import Ruling, ruling_on
-from supportable.case.log.compliance import (
-    ActionInDoubt,
-    ComplianceProblem,
-    PartyDuties,
-    actions_in_doubt,
-    find_compliance_problems,
-    group_duties_by_party,
-    merge_problems,
-)
+from supportable.case.log import compliance
 from supportable.case.log.contested import find_contested, without_contested
 from supportable.case.log.events import Event
 from supportable.case.log.ledger import Ledger
@@ -170,10 +162,10 @@ class CaseFile(NamedTuple):
         involved_components = [component for component in self.components if any(map(component.has_id, ids))]
         return tuple(self.view_for(component) for component in involved_components) or (self,)
 
-    def next_acts(self, *, only_of_the_case: bool = False) -> tuple[PartyDuties, ...]:
+    def next_acts(self, *, only_of_the_case: bool = False) -> tuple[compliance.PartyDuties, ...]:
         """Return each party's duties. `only_of_the_case` leaves out duties about running the system, which no case changes."""
         duties = [duty for duty in self.duties if not only_of_the_case or concerns_a_case(duty.clause)]
-        return group_duties_by_party(self.ledger.state, duties)
+        return compliance.group_duties_by_party(self.ledger.state, duties)
 
     def ruling_on(self, act: str) -> Ruling:
         """Say whether the provider may take an action. The case counts as open, because letters may be written after it was closed."""
@@ -235,30 +227,30 @@ class CaseFile(NamedTuple):
         is_named = isinstance(product, str) and product != ANY_APPLICATION
         return name_of(WORKLOAD_PRODUCT, str(product)) if is_named and has_procedure else f"a product of {vendor}"
 
-    def conduct(self, today: str) -> tuple[ComplianceProblem, ...]:
+    def conduct(self, today: str) -> tuple[compliance.ComplianceProblem, ...]:
         """Return the compliance problems for all components: actions that the policy objects to, and duties left undone."""
         views = self.component_views()
         referred_views = [view for view in views if view.ledger.state.is_referred]
         closings = {event.number for event in self.log if event.kind == "closed"}
         problems_by_view = []
         for view in views:
-            problems = find_compliance_problems(view.log, view.duties, today, view.earlier_duties, view.component)
+            problems = compliance.find_compliance_problems(view.log, view.duties, today, view.earlier_duties, view.component)
             # If the customer was referred to the vendor of one component, the closing is not checked for the other components.
             if referred_views and view not in referred_views:
                 problems = tuple(problem for problem in problems if problem.number not in closings)
             problems_by_view.append(problems)
-        return merge_problems(problems_by_view)
+        return compliance.merge_problems(problems_by_view)
 
-    def problems_of_last_entry(self, today: str) -> list[ComplianceProblem]:
+    def problems_of_last_entry(self, today: str) -> list[compliance.ComplianceProblem]:
         """Return the compliance problems that the latest entry causes."""
         return [problem for problem in self.conduct(today) if problem.number == self.log[-1].number]
 
-    def in_doubt(self) -> tuple[ActionInDoubt, ...]:
+    def in_doubt(self) -> tuple[compliance.ActionInDoubt, ...]:
         """Return the questionable actions, and those without a known rule."""
-        actions_by_number: dict[int, list[ActionInDoubt]] = {}
+        actions_by_number: dict[int, list[compliance.ActionInDoubt]] = {}
         views = self.component_views()
         for view in views:
-            for action in actions_in_doubt(view.log, view.duties, view.earlier_duties, view.component):
+            for action in compliance.actions_in_doubt(view.log, view.duties, view.earlier_duties, view.component):
                 actions_by_number.setdefault(action.number, []).append(action)
         whole_case_events = {event.number for event in self.log if component_of(event.kind, event.body) is None}
         in_doubt = []

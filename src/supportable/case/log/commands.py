@@ -14,22 +14,8 @@ from typing import Any
 from supportable.case.duties.actions import ACTS
 from supportable.case.duties.components import components_in, is_of_a_component
 from supportable.case.duties.rules import CASE_ENDS, RELATED_ANSWERS, Duty
+from supportable.case.log import command_types
 from supportable.case.log.act_names import act_named, check_act, normalise_name
-from supportable.case.log.command_types import (
-    AddEvidence,
-    CaseCommand,
-    CloseCase,
-    EntryDetails,
-    EraseTexts,
-    FulfilRequest,
-    MakeRequest,
-    PerformAct,
-    RecordEntry,
-    RecordReply,
-    RecordTrials,
-    ReopenCase,
-    RetractEntry,
-)
 from supportable.case.log.events import Event, chain_event, is_time
 from supportable.case.log.input_checks import require_date, require_one_of, require_text
 from supportable.case.log.ledger import Environment
@@ -70,10 +56,12 @@ ERASABLE_FIELDS = (
 """The body fields with names or free text. They are hashed separately so that they can be erased."""
 
 
-_NO_DETAILS = EntryDetails()
+_NO_DETAILS = command_types.EntryDetails()
 
 
-def make_opening_event(case: str, at: str, opening: Mapping[str, Any], salt: str = "", entry_details: EntryDetails = _NO_DETAILS) -> Event:
+def make_opening_event(
+    case: str, at: str, opening: Mapping[str, Any], salt: str = "", entry_details: command_types.EntryDetails = _NO_DETAILS
+) -> Event:
     """Return the first event of a case. Raise `UsageError` if the issue is empty."""
     if not str(opening.get("title", "")).strip():
         raise UsageError("a case needs a description of the issue", hint='describe it in one sentence: `--issue "..."`')
@@ -83,7 +71,7 @@ def make_opening_event(case: str, at: str, opening: Mapping[str, Any], salt: str
     return chain_event((), case, at, "opened", redact_values({**opening, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
 
 
-def _author_and_files(entry_details: EntryDetails) -> dict[str, Any]:
+def _author_and_files(entry_details: command_types.EntryDetails) -> dict[str, Any]:
     details = {"person": entry_details.person, "files": [list(entry) for entry in entry_details.files]}
     return {name: value for name, value in details.items() if value}
 
@@ -91,10 +79,10 @@ def _author_and_files(entry_details: EntryDetails) -> dict[str, Any]:
 def make_event(
     log: Sequence[Event],
     duties: Iterable[Duty],
-    command: CaseCommand,
+    command: command_types.CaseCommand,
     at: str,
     salt: str = "",
-    entry_details: EntryDetails = EntryDetails(),  # noqa: B008 - a value
+    entry_details: command_types.EntryDetails = command_types.EntryDetails(),  # noqa: B008 - a value
     component: Component = CLUSTER_SERVICE,
     store: str = "",
 ) -> Event:
@@ -109,7 +97,7 @@ def make_event(
         raise UsageError(f"`{command.when}` is not a time", hint="use the format 2026-11-25T15:46:00Z")
     if command.when > at:
         raise CaseError(f"{command.when} is in the future (it is now {at})", hint="record it after it has happened")
-    if not isinstance(command, PerformAct | RecordReply):
+    if not isinstance(command, command_types.PerformAct | command_types.RecordReply):
         require_one_of(command.by, PARTIES, "party")
 
     duties = tuple(duties)
@@ -119,7 +107,7 @@ def make_event(
     # An entry that names no component is read as one about the cluster service.
     if component != CLUSTER_SERVICE and (is_of_a_component(kind, body) or body.get("act") in component_acts):
         body["component"] = component.plain()
-    if isinstance(command, ReopenCase | CloseCase):
+    if isinstance(command, command_types.ReopenCase | command_types.CloseCase):
         previous = _last_close_or_reopen(log)
         if previous is not None:
             # Closing and reopening must alternate, even if the writers' clocks disagree.
@@ -127,18 +115,22 @@ def make_event(
     return chain_event(log, log[0].case, at, kind, redact_values({**body, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
 
 
-def _check_open_or_closed(log: Sequence[Event], command: CaseCommand, store: str) -> None:
+def _check_open_or_closed(log: Sequence[Event], command: command_types.CaseCommand, store: str) -> None:
     """Refuse to reopen an open case, or to go on working on a closed one."""
     case, closing = log[0].case, closed_by(log)
-    is_note = isinstance(command, RecordEntry) and command.what in ("note", "issue")
-    if closing is not None and not is_note and not isinstance(command, RetractEntry | ReopenCase | EraseTexts):
+    is_note = isinstance(command, command_types.RecordEntry) and command.what in ("note", "issue")
+    if (
+        closing is not None
+        and not is_note
+        and not isinstance(command, command_types.RetractEntry | command_types.ReopenCase | command_types.EraseTexts)
+    ):
         reopen = case_command("reopen", case, "--why", "...", store=store)
         raise CaseError(
             f"case `{case}` was closed on {str(closing.body['when'])[:10]}",
             hint=f"only notes and corrections can be added; to continue: `{reopen}`",
             form_hint="only notes and corrections can be added; to continue, reopen it",
         )
-    if closing is None and isinstance(command, ReopenCase):
+    if closing is None and isinstance(command, command_types.ReopenCase):
         raise CaseError(f"case `{case}` is already open", hint="see `supportable case --help` for the commands that add to it")
 
 
@@ -156,45 +148,47 @@ def _last_close_or_reopen(log: Sequence[Event]) -> Event | None:
     return None
 
 
-def _make_body(log: Sequence[Event], duties: tuple[Duty, ...], command: CaseCommand, component: Component) -> tuple[str, dict[str, Any]]:
+def _make_body(
+    log: Sequence[Event], duties: tuple[Duty, ...], command: command_types.CaseCommand, component: Component
+) -> tuple[str, dict[str, Any]]:
     """Validate what is particular to a command, and return the kind and body of its event."""
     match command:
-        case RecordEntry():
+        case command_types.RecordEntry():
             details = read_record_details(log, command, component)
             return "recorded", {"what": command.what, "by": command.by, "when": command.when, **details}
-        case PerformAct():
+        case command_types.PerformAct():
             party = normalise_name(command.party, PARTIES)
             act = act_named(command.act, party, duties, component)
             check_act(party, act, duties, component)
             return "acted", {"party": party, "act": act, "when": command.when, "text": command.text}
-        case RecordTrials():
+        case command_types.RecordTrials():
             return "tried", _trial_body(log, command)
-        case CloseCase():
+        case command_types.CloseCase():
             require_one_of(command.end, CASE_ENDS, "way to end a case")
             if command.end == "withdrawn" and command.by != "customer":
                 raise UsageError("only the customer can withdraw a case", hint=f"a case can end as: {', '.join(CASE_ENDS)}")
             return "closed", {"end": command.end, "by": command.by, "when": command.when, "text": command.text}
-        case MakeRequest():
+        case command_types.MakeRequest():
             require_one_of(command.party, PARTIES, "party")
             require_text({"text": command.text}, "text", "describe what is requested")
             if command.until:
                 require_date(command.until)
             return "asked", {"party": command.party, "text": command.text, "until": command.until, "by": command.by, "when": command.when}
-        case FulfilRequest():
+        case command_types.FulfilRequest():
             request_number = _find_open_request(log, command.event)
             return "arrived", {"event": request_number, "by": command.by, "when": command.when, "text": command.text}
-        case RecordReply():
+        case command_types.RecordReply():
             return "answered", _reply_body(command)
-        case RetractEntry():
+        case command_types.RetractEntry():
             _check_correction(log, command.event)
             require_text({"why": command.why}, "why", 'explain why it was a mistake: `--why "..."`')
             return "corrected", {"event": command.event, "by": command.by, "when": command.when, "text": command.why}
-        case ReopenCase():
+        case command_types.ReopenCase():
             require_text({"why": command.why}, "why", 'explain why the case is reopened: `--why "..."`')
             return "reopened", {"by": command.by, "when": command.when, "text": command.why}
-        case AddEvidence():
+        case command_types.AddEvidence():
             return "judged", {**command.event_body, "by": command.by, "when": command.when}
-        case EraseTexts():
+        case command_types.EraseTexts():
             return "removed", {**command.event_body, "by": command.by, "when": command.when, "text": command.why}
 
 
@@ -216,7 +210,7 @@ def _find_open_request(log: Sequence[Event], event: int) -> int:
     raise CaseError(problem, hint=hint)
 
 
-def _reply_body(command: RecordReply) -> dict[str, Any]:
+def _reply_body(command: command_types.RecordReply) -> dict[str, Any]:
     require_one_of(command.party, VENDORS, "vendor")
     require_one_of(command.answer, VENDOR_REPLIES, "vendor reply")
     if command.until:
@@ -255,7 +249,7 @@ def _check_correction(log: Sequence[Event], number: int) -> None:
         raise CaseError(f"the facts of event {number} are included in the evidence of event {unretracted[-1]}", hint=hint)
 
 
-def _trial_body(log: Sequence[Event], command: RecordTrials) -> dict[str, Any]:
+def _trial_body(log: Sequence[Event], command: command_types.RecordTrials) -> dict[str, Any]:
     environment = command.environment
     require_one_of(command.outcome, OUTCOMES, "outcome of a trial")
     require_one_of(environment.role, ROLES, "role of an environment")

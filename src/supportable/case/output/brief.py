@@ -12,6 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
+from supportable.case import words
 from supportable.case.duties.actions import ACTS, HELP, PROVIDER, is_burden
 from supportable.case.duties.answers import overall_of, vendor_line
 from supportable.case.duties.components import describe_component
@@ -23,16 +24,6 @@ from supportable.case.log.compliance import PartyDuties
 from supportable.case.log.proposals import TRIAL_COMMAND
 from supportable.case.log.record_details import PRIORITIES
 from supportable.case.stores.store import CaseRow
-from supportable.case.words import (
-    TimeFormatter,
-    caveat,
-    describe_findings,
-    duty_sentence,
-    duty_words,
-    provider_name,
-    replaced_note,
-    the_party,
-)
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, component_from
 from supportable.formatting.status import LABELS
@@ -53,7 +44,7 @@ def heading_lines(case: CaseFile, width: int) -> Iterator[str]:
     if case.answer is not None:
         yield from _fix_lines(case.answer, width)
     yield from component_lines(case, width)
-    findings = describe_findings(case)
+    findings = words.describe_findings(case)
     if findings:
         yield from wrap_lines(f"findings so far: {findings}", width, 0, 2)
 
@@ -121,7 +112,7 @@ def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
     """Yield the next step and the command that records it."""
     step = case.next_step()
     if step is not None:
-        party = the_party(step.party, case.opening["issuer"], case.component)
+        party = words.the_party(step.party, case.opening["issuer"], case.component)
         until = f", by {step.until}" if step.until else ""
         yield from wrap_lines(printable(f"next step for {party}: {step.words}{until}"), width, indent, indent + 2)
         command_indent = indent + 2
@@ -155,21 +146,23 @@ def now_lines(case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str
         # A duty is `replaced` if it comes from an older version of its document.
         later_count += sum(not duty.replaced for duty in (*party_duties.not_yet, *party_duties.unclear))
         current_duties = [duty for duty in party_duties.now if not duty.replaced]
-        notes_on_old_texts |= {replaced_note(duty.clause, packs.get(duty.clause.id)): None for duty in party_duties.now if duty.replaced}
+        notes_on_old_texts |= {
+            words.replaced_note(duty.clause, packs.get(duty.clause.id)): None for duty in party_duties.now if duty.replaced
+        }
         if current_duties:
             yield ""
         # Of several duties with the same sentence, the last one that is the vendor's own words is shown.
         clauses = {(duty.clause.modality, duty.clause.act): duty.clause for duty in current_duties}
         clauses |= {(duty.clause.modality, duty.clause.act): duty.clause for duty in current_duties if duty.is_quoted}
         for clause in clauses.values():
-            yield from wrap_lines(duty_sentence(clause, issuer, case.component), width, 0, 2)
+            yield from wrap_lines(words.duty_sentence(clause, issuer, case.component), width, 0, 2)
             quote = cite_clause(clause, packs[clause.id]).quote if clause.id in packs else ""
             if quote not in quotes_shown:
                 quotes_shown.add(quote)
                 yield from wrap_lines(f'"{quote}"', width, 2, 3)
             elif clause.act in ACTS and clause.citation.words.startswith("[") and not clause.our_reading:
                 yield from wrap_lines(f"It {clause.says.rstrip('.')}.", width, 2, 2)
-            yield from wrap_lines(caveat(clause, packs.get(clause.id)), width, 2, 2)
+            yield from wrap_lines(words.caveat(clause, packs.get(clause.id)), width, 2, 2)
             if allows_own_trials(clause):
                 yield from wrap_lines("to record it (LAB is a file or description; the other outcome is `appeared`):", width, 2, 4)
                 yield command_line(case.command(*TRIAL_COMMAND), 4)
@@ -192,8 +185,8 @@ def comparison_lines(comparison: EvidenceComparison, issuer: str, width: int) ->
     for remark in comparison.remarks:
         yield from wrap_lines(printable(remark), width, 2, 4)
     for change in comparison.changes:
-        party, when = provider_name(change.party, issuer, change.component), "now" if change.now else "no longer"
-        yield from wrap_lines(f"{party}, {when}: {duty_words(change.clause, change.component)}", width, 2, 4)
+        party, when = words.provider_name(change.party, issuer, change.component), "now" if change.now else "no longer"
+        yield from wrap_lines(f"{party}, {when}: {words.duty_words(change.clause, change.component)}", width, 2, 4)
     if not comparison.changes:
         yield "  no change to what either party must or may do"
     if comparison.today:
@@ -227,7 +220,7 @@ def by_urgency(rows: Iterable[CaseRow], today: str) -> list[CaseRow]:
     return sorted(rows, key=urgency)
 
 
-def row_lines(case: str, summary: Mapping[str, Any], today: str, format_time: TimeFormatter, width: int) -> Iterator[str]:
+def row_lines(case: str, summary: Mapping[str, Any], today: str, format_time: words.TimeFormatter, width: int) -> Iterator[str]:
     """Yield the list entry of a case: title, next step, status and owner."""
     yield from wrap_lines(f"{case}  {printable(str(summary.get('title', '')))}", width, 0, 2)
     step = summary.get("next")
@@ -237,7 +230,7 @@ def row_lines(case: str, summary: Mapping[str, Any], today: str, format_time: Ti
         if is_late(summary, today):
             due += " (late)"
         component = component_from(summary["component"]) if "component" in summary else CLUSTER_SERVICE
-        party = the_party(step["party"], str(summary.get("issuer", "")), component)
+        party = words.the_party(step["party"], str(summary.get("issuer", "")), component)
         yield from wrap_lines(printable(f"waiting for {party}{since}: {step['words']}{due}"), width, 2, 4)
     details = [str(summary.get("status", "")), f"{summary.get('deployment', '')}, {status_in_words(summary)}"]
     if summary.get("owner"):

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.output.stack_text import stack_paragraph
+from supportable.case import words
 from supportable.case.casework import VerificationResult
 from supportable.case.duties.actions import KINDS_OF_DEMAND, act_words
 from supportable.case.duties.answers import stack_of
@@ -30,24 +31,6 @@ from supportable.case.output.shortfalls import find_shortfall
 from supportable.case.output.text_parts import full_heading, quotation_lines
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.stores.store import CaseRow
-from supportable.case.words import (
-    CONDITION_LABELS,
-    REMOVED_COMPONENT_HINT,
-    TimeFormatter,
-    caveat,
-    describe_doubt,
-    describe_duty_end,
-    describe_event,
-    duty_sentence,
-    in_time_order,
-    missing_facts_by_clause,
-    opening_command,
-    parties_without_duties,
-    party_name,
-    status_rows,
-    the_party,
-    unmet_conditions,
-)
 from supportable.formatting.words import counted, printable, wrap_lines
 from supportable.policy.engine.clauses import VENDORS
 from supportable.trials.attribution import Difference, SearchStep
@@ -55,7 +38,7 @@ from supportable.trials.decision import TrialDecision, TrialPlan
 
 
 def _status_lines(case: CaseFile, width: int) -> Iterator[str]:
-    for label, text, event in status_rows(case):
+    for label, text, event in words.status_rows(case):
         where = f" (event {event})" if event else ""
         yield from wrap_lines(f"{label}: {text}{where}", width, 2, 4)
 
@@ -66,7 +49,7 @@ def _ticket_lines(case: CaseFile, width: int) -> Iterator[str]:
         if text and text != "normal":
             yield from wrap_lines(f"{label}: {printable(text)}", width, 2, 4)
     if reply is not None and reply.number:
-        yield from wrap_lines(f"ticket at {the_party(reply.party, '', case.component)}: {printable(reply.number)}", width, 2, 4)
+        yield from wrap_lines(f"ticket at {words.the_party(reply.party, '', case.component)}: {printable(reply.number)}", width, 2, 4)
     if reply is not None and reply.engineer:
         yield from wrap_lines(f"their engineer: {printable(reply.engineer)}", width, 2, 4)
 
@@ -90,20 +73,20 @@ _DUTY_STATUS_LABELS = {"now": "now", "unclear": "possibly now", "not_yet": "not 
 
 def _duty_lines(case: CaseFile, duties: PartyDuties, width: int) -> Iterator[str]:
     """Yield a party's duties by their status, each with its source and with what it still depends on."""
-    packs, missing, issuer = case.sources, missing_facts_by_clause(case.verdict), case.opening["issuer"]
+    packs, missing, issuer = case.sources, words.missing_facts_by_clause(case.verdict), case.opening["issuer"]
     for status, label in _DUTY_STATUS_LABELS.items():
         for duty in duties.by_status[status]:
             clause = duty.clause
-            yield from wrap_lines(f"{label}: {duty_sentence(clause, issuer, case.component)}", width, 2, 4)
+            yield from wrap_lines(f"{label}: {words.duty_sentence(clause, issuer, case.component)}", width, 2, 4)
             if status == "now" and duty.done:
                 yield from wrap_lines("(this was done anyway)" if "not" in clause.modality else "(done)", width, 4, 4)
             elif status == "ended":
-                yield from wrap_lines(f"because: {describe_duty_end(duty)}", width, 4, 6)
+                yield from wrap_lines(f"because: {words.describe_duty_end(duty)}", width, 4, 6)
             elif status != "now":
-                for kind, reason in unmet_conditions(duty, missing):
-                    yield from wrap_lines(f"{CONDITION_LABELS[kind]}: {reason}", width, 4, 6)
-            yield from quotation_lines(clause, packs, width, 4, duty_sentence(clause, issuer, case.component))
-            yield from wrap_lines(caveat(clause, packs.get(clause.id)), width, 4, 6)
+                for kind, reason in words.unmet_conditions(duty, missing):
+                    yield from wrap_lines(f"{words.CONDITION_LABELS[kind]}: {reason}", width, 4, 6)
+            yield from quotation_lines(clause, packs, width, 4, words.duty_sentence(clause, issuer, case.component))
+            yield from wrap_lines(words.caveat(clause, packs.get(clause.id)), width, 4, 6)
     for duty in duties.done:
         yield from wrap_lines(printable(f"done: {act_words(duty.clause.act, case.component)} ({duty.clause.id})"), width, 2, 4)
     for duty in duties.always:
@@ -160,20 +143,20 @@ def _letter_hints(case: CaseFile, event: Event, width: int) -> Iterator[str]:
     if act.startswith("refer-to-") and not step_offers_packet and not case.ruling_on(act).moot:
         target = act.removeprefix("refer-to-")
         recipient = target if target in VENDORS else "customer"
-        yield from wrap_lines(f"to write the packet for {the_party(recipient, '', case.component)}:", width, 2, 4)
+        yield from wrap_lines(f"to write the packet for {words.the_party(recipient, '', case.component)}:", width, 2, 4)
         yield brief.command_line(case.component_command("packet", "--to", recipient, "-o", "packet.zip"), 4)
 
 
-def _history_lines(case: CaseFile, local: TimeFormatter, width: int) -> Iterator[str]:
+def _history_lines(case: CaseFile, local: words.TimeFormatter, width: int) -> Iterator[str]:
     """Yield every event. One that a later correction retracts stays in the list, and is marked."""
     retracted = retracted_events(case.log)
     corrections = [event for event in case.log if event.kind == "corrected" and event.number not in retracted]
     retracted_by = {correction.body["event"]: correction.number for correction in corrections}
-    for event in in_time_order(case.log):
+    for event in words.in_time_order(case.log):
         person = f" ({printable(event.body['person'])})" if event.body.get("person", REMOVED_TEXT) != REMOVED_TEXT else ""
         mark = f"[retracted by event {retracted_by[event.number]}] " if event.number in retracted_by else ""
         when = local(str(event.body.get("when", event.at)))
-        yield from wrap_lines(f"{event.number:>4}  {when}  {mark}{describe_event(event)}{person}", width, 0, 6)
+        yield from wrap_lines(f"{event.number:>4}  {when}  {mark}{words.describe_event(event)}{person}", width, 0, 6)
         for name, _ in event.body.get("files", ()):
             yield from wrap_lines(f"file: {printable(name)}", width, 6, 8)
 
@@ -181,7 +164,7 @@ def _history_lines(case: CaseFile, local: TimeFormatter, width: int) -> Iterator
 class Report:
     """The text reports, which `CaseReport` describes, for `width` columns. `local` writes a time in the reader's time zone."""
 
-    def __init__(self, width: int, local: TimeFormatter) -> None:
+    def __init__(self, width: int, local: words.TimeFormatter) -> None:
         self.width = width
         self.local = local
 
@@ -189,7 +172,7 @@ class Report:
         lines = [line for row in rows for line in brief.row_lines(row.case, row.summary, today, self.local, self.width)]
         if not lines:
             lines += wrap_lines(f"no matching cases in {where}", self.width, 0, 2)
-            lines += ["to open one:", brief.command_line(opening_command(store), 2)]
+            lines += ["to open one:", brief.command_line(words.opening_command(store), 2)]
         return "\n".join(lines) + "\n"
 
     def opened(self, case: CaseFile) -> str:
@@ -224,14 +207,14 @@ class Report:
             return "\n".join(lines) + "\n"
         for party_duties in duties_by_party:
             if party in ("", party_duties.party):
-                lines += ["", party_name(party_duties.party, issuer, component), *_duty_lines(case, party_duties, width)]
+                lines += ["", words.party_name(party_duties.party, issuer, component), *_duty_lines(case, party_duties, width)]
         if case.ledger.state.removal_stage == "done":
-            lines += ["", *wrap_lines(printable(component.fill(REMOVED_COMPONENT_HINT)), width, 0, 2)]
+            lines += ["", *wrap_lines(printable(component.fill(words.REMOVED_COMPONENT_HINT)), width, 0, 2)]
             lines.append(brief.command_line(case.command("evidence", "PATH"), 2))
             return "\n".join(lines) + "\n"
-        for name in parties_without_duties(case, duties_by_party, party):
-            lines += ["", party_name(name, component=component)]
-            lines += wrap_lines(f"no known policy gives {the_party(name, issuer, component)} any duties", width, 2, 2)
+        for name in words.parties_without_duties(case, duties_by_party, party):
+            lines += ["", words.party_name(name, component=component)]
+            lines += wrap_lines(f"no known policy gives {words.the_party(name, issuer, component)} any duties", width, 2, 2)
         return "\n".join(lines) + "\n"
 
     def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
@@ -241,8 +224,8 @@ class Report:
         action_count = sum(event.kind in ("acted", "closed") for event in effective_events(case.log))
         events = {event.number: event for event in case.log}
         for action in case.in_doubt():
-            lines += wrap_lines(f"event {action.number}, {local(action.when)}: {describe_event(events[action.number])}", width, 0, 2)
-            lines += [*wrap_lines(describe_doubt(action, issuer), width, 2, 4), ""]
+            lines += wrap_lines(f"event {action.number}, {local(action.when)}: {words.describe_event(events[action.number])}", width, 0, 2)
+            lines += [*wrap_lines(words.describe_doubt(action, issuer), width, 2, 4), ""]
         if not problems:
             lines += wrap_lines(f"{counted(action_count, 'action')} checked up to {today}: no compliance problems found", width, 0, 2)
             return "\n".join(lines) + "\n"
@@ -254,9 +237,12 @@ class Report:
                 if previous_number is not None:
                     lines.append("")
                 if number:
-                    lines += wrap_lines(f"event {number}, {local(when)}: {describe_event(events[number])}", width, 0, 2)
+                    lines += wrap_lines(f"event {number}, {local(when)}: {words.describe_event(events[number])}", width, 0, 2)
                 else:
-                    party, act = party_name(objection.party, issuer, objection.component), act_words(objection.act, objection.component)
+                    party, act = (
+                        words.party_name(objection.party, issuer, objection.component),
+                        act_words(objection.act, objection.component),
+                    )
                     lines += wrap_lines(printable(f"{party}, to {act}:"), width, 0, 2)
             lines += _objection_lines(case, problem, width)
             previous_number = number
@@ -264,7 +250,7 @@ class Report:
         if any(due.asks_about_test(case) for due in letters_due(case)):
             lines += [*trial_hint(case), ""]
         parties = {problem.objection.party for problem in problems}
-        parties_without_problems = [party_name(party, issuer) for party in ("support-provider", "customer") if party not in parties]
+        parties_without_problems = [words.party_name(party, issuer) for party in ("support-provider", "customer") if party not in parties]
         for party in parties_without_problems:
             lines += wrap_lines(f"{party}: no compliance problems", width, 0, 2)
         lines += wrap_lines(f"{counted(action_count, 'action')} checked up to {today}", width, 0, 2)
@@ -273,12 +259,12 @@ class Report:
     def recorded(self, case: CaseFile, problems: Sequence[ComplianceProblem]) -> str:
         width = self.width
         event = case.log[-1]
-        lines = wrap_lines(f"{case.id}: recorded as event {event.number}: {describe_event(event)}", width, 0, 2)
+        lines = wrap_lines(f"{case.id}: recorded as event {event.number}: {words.describe_event(event)}", width, 0, 2)
         for problem in problems:
             lines += _objection_lines(case, problem, width)
         for action in case.in_doubt():
             if action.number == event.number:
-                lines += wrap_lines(describe_doubt(action, case.opening["issuer"]), width, 2, 4)
+                lines += wrap_lines(words.describe_doubt(action, case.opening["issuer"]), width, 2, 4)
         lines += _warn_of_repeated_action(case, event, width)
         lines += _shortfall_lines(case, width)
         lines += _letter_hints(case, event, width)

@@ -19,20 +19,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.case.log.events import Event
+from supportable.case.packets import redaction
 from supportable.case.packets.contacts import find_addresses
-from supportable.case.packets.redaction import (
-    IP_ADDRESS,
-    NAME_KIND_BY_FIELD,
-    TYPED_FIELDS,
-    ClausesWithTables,
-    Pseudonym,
-    host_of,
-    is_searchable,
-    literals_of,
-    party_of,
-    whole_words,
-    without_secrets,
-)
 from supportable.case.packets.typed_names import find_names
 from supportable.evidence.names import parse_names
 from supportable.evidence.names.own_names import OwnName, names_in_paths
@@ -64,8 +52,12 @@ _PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
 
 
 def assign_pseudonyms(
-    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: ClausesWithTables, guessed_names: Iterable[OwnName] = ()
-) -> tuple[Pseudonym, ...]:
+    deployments: Sequence[Deployment],
+    texts: Iterable[str],
+    recipient: str,
+    rules: redaction.ClausesWithTables,
+    guessed_names: Iterable[OwnName] = (),
+) -> tuple[redaction.Pseudonym, ...]:
     """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed_names`.
 
     Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
@@ -87,7 +79,7 @@ def assign_pseudonyms(
     for text in all_texts:
         other_names += names_in_paths(text)
     _add_other_names(names, other_names)
-    other_hosts = [host_of(name) for kind, name in other_names if kind == "node"]
+    other_hosts = [redaction.host_of(name) for kind, name in other_names if kind == "node"]
     _add_other_names(names, [("domain", domain) for domain in _domains_in(all_texts, other_hosts)])
     domains = [name.text for name in names.values() if name.kind == "domain"]
     full_domains = [domain for domain in domains if "." in domain]
@@ -102,9 +94,9 @@ def assign_pseudonyms(
     return tuple(entry for entry in renamed if not _PLACEHOLDER.fullmatch(entry.name))
 
 
-def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: ClausesWithTables) -> dict[str, _FoundName]:
-    literals = literals_of(rules)
-    public = {kind: literals.get(field, ()) for field, kind in NAME_KIND_BY_FIELD.items()}
+def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: redaction.ClausesWithTables) -> dict[str, _FoundName]:
+    literals = redaction.literals_of(rules)
+    public = {kind: literals.get(field, ()) for field, kind in redaction.NAME_KIND_BY_FIELD.items()}
     names: dict[str, _FoundName] = {}
     for deployment in deployments:
         for name in _names_in_deployment(deployment, recipient):
@@ -128,8 +120,8 @@ def guess_names(events: Iterable[Event]) -> list[OwnName]:
     """Return the words that look like hosts and domains in what people typed."""
     names: list[OwnName] = []
     for event in events:
-        for field in TYPED_FIELDS:
-            names += find_names(without_secrets(event.body.get(field, "")))
+        for field in redaction.TYPED_FIELDS:
+            names += find_names(redaction.without_secrets(event.body.get(field, "")))
     # Full names come first, so that a domain's short name shares its pseudonym.
     return sorted(dict.fromkeys(names), key=lambda named: named[0] == "domain" and "." not in named[1])
 
@@ -138,7 +130,7 @@ def _add_other_names(names: dict[str, _FoundName], others: Iterable[OwnName]) ->
     """Add names that no fact has. A machine's full name gives its domain too, and a domain its labels."""
     for kind, text in others:
         host, _, domain = text.partition(".")
-        if IP_ADDRESS.fullmatch(text):
+        if redaction.IP_ADDRESS.fullmatch(text):
             new_names = [_found_name("address", text)]
         elif kind == "domain":
             new_names = _names_of_domain(text)
@@ -179,7 +171,7 @@ def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[OwnNa
             yield "node", host
 
 
-def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[Pseudonym, ...]:
+def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[redaction.Pseudonym, ...]:
     """Number the things of each kind, skipping pseudonyms that collide with a real name."""
     taken = {name.text.casefold() for name in new_names}
     pseudonyms: dict[tuple[str, str], str] = {}
@@ -193,7 +185,7 @@ def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[Pseudonym, ...]:
         while f"{stem}-{numbers[stem]}" in taken:
             numbers[stem] += 1
         pseudonyms[name.kind, name.thing] = f"{stem}-{numbers[stem]}"
-    return tuple(Pseudonym(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in new_names)
+    return tuple(redaction.Pseudonym(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in new_names)
 
 
 def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_FoundName]:
@@ -205,19 +197,19 @@ def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_Fo
     node_facts = [fact for fact in deployment.unattributed if fact.field.partition(".")[0] == "nodes"]
     nodes += [fact.item for fact in node_facts if fact.item]
     for name in nodes:
-        host = host_of(name)
+        host = redaction.host_of(name)
         yield _found_name("node", host)
         if host != name:
             yield _found_name("domain", name.partition(".")[2])
     for field, fact in _every_fact(deployment):
-        if field in NAME_KIND_BY_FIELD:
+        if field in redaction.NAME_KIND_BY_FIELD:
             for name in _reported_values(fact):
-                yield _found_name(NAME_KIND_BY_FIELD[field], name)
+                yield _found_name(redaction.NAME_KIND_BY_FIELD[field], name)
     for unattributed in deployment.unattributed:
-        if unattributed.field in NAME_KIND_BY_FIELD and isinstance(unattributed.value, str):
-            yield _found_name(NAME_KIND_BY_FIELD[unattributed.field], unattributed.value)
+        if unattributed.field in redaction.NAME_KIND_BY_FIELD and isinstance(unattributed.value, str):
+            yield _found_name(redaction.NAME_KIND_BY_FIELD[unattributed.field], unattributed.value)
     for item in deployment.listing("contracts").items:
-        if party_of(item) != recipient:
+        if redaction.party_of(item) != recipient:
             yield _found_name("contract", item.name)
 
 
@@ -240,7 +232,7 @@ def _reported_values(fact: Fact) -> Iterable[str]:
 
 def _domains_in(texts: Iterable[str], hosts: Sequence[str]) -> Iterator[str]:
     """Yield the domains that follow host names in texts, ignoring file extensions."""
-    pattern = whole_words([host for host in hosts if is_searchable(host)], r"((?:\.[^\W_][\w-]*)+)")
+    pattern = redaction.whole_words([host for host in hosts if redaction.is_searchable(host)], r"((?:\.[^\W_][\w-]*)+)")
     if pattern is None:
         return
     for text in texts:

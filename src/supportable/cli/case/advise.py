@@ -24,19 +24,7 @@ from supportable.case.entries import find_author, now_in_utc
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.output.json import SCHEMA, case_to_json
-from supportable.cli.case import entries
-from supportable.cli.case.shared import (
-    TEXT_OR_JSON,
-    case_reports,
-    judging_arguments,
-    load_instead_of_file,
-    may_name_case,
-    note_unknown_cluster,
-    open_store,
-    read_case_system,
-    remind_of_issue,
-    store_arguments,
-)
+from supportable.cli.case import entries, shared
 from supportable.cli.given_system import is_description
 from supportable.cli.question import read_policy_query
 from supportable.cli.terminal import MET, Command, print_note, print_report, require_choice, width
@@ -75,8 +63,8 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--open", action="store_true", help="also open a case, and record the demand in it")
     parser.add_argument("--issue", metavar="TEXT", default="", help="with `--open`: what does not work (default: the mail's subject)")
     parser.add_argument("--name", metavar="CASE", default="", help="with `--open`: the id of the case")
-    judging_arguments(parser)
-    store_arguments(parser, TEXT_OR_JSON)
+    shared.judging_arguments(parser)
+    shared.store_arguments(parser, shared.TEXT_OR_JSON)
 
 
 class _AdviceSubject(NamedTuple):
@@ -95,7 +83,7 @@ def _advise(options: argparse.Namespace) -> int:
     from supportable.case.advice.advice import UnknownDemandError
 
     _check_options(options)
-    if may_name_case(options.system):
+    if shared.may_name_case(options.system):
         return _advise_in_case(options)
     mail = _read_mail(Path(options.mail), options.demand) if options.mail else None
     demand = options.demand or read_whole_demand(_read_description(options))
@@ -121,7 +109,7 @@ def _advise_in_case(options: argparse.Namespace) -> int:
     from supportable.case.advice.case_table import make_case_table
     from supportable.case.output.brief import component_lines
 
-    case = load_instead_of_file(options.system[0], options)
+    case = shared.load_instead_of_file(options.system[0], options)
     record = case.component_command("act", case.opening["issuer"], options.demand or "WORD")
     if options.mail or options.open:
         hint = f"omit them for its table; or record the demand with `{record}`, and reply with `{case.component_command('letter')}`"
@@ -140,7 +128,7 @@ def _show_advice(options: argparse.Namespace, mail: MailFacts | None, reading: R
     from supportable.case.advice import advice_forms
     from supportable.case.advice.opening import open_case_from
 
-    note_unknown_cluster(reading)
+    shared.note_unknown_cluster(reading)
     document: dict[str, Any] = {"advice": advice_forms.advice_to_json(advice)}
     if mail:
         document["mail"] = mail.plain()
@@ -151,7 +139,7 @@ def _show_advice(options: argparse.Namespace, mail: MailFacts | None, reading: R
         opening = casework.CaseOpening(reading, options.issue, read_policy_query(options), name=options.name)
         if mail:
             opening = opening._replace(issue=options.issue or mail.issue, when=mail.sent, ticket=mail.ticket)
-        with open_store(options) as store:
+        with shared.open_store(options) as store:
             case = open_case_from(store, advice, opening, now_in_utc(), EntryDetails(find_author(None)))
         lines += ["", "A case was opened, and the demand recorded:"]
     _print(options, document, lines, case)
@@ -185,7 +173,7 @@ def _answer_unclear_demand(options: argparse.Namespace, mail: MailFacts | None) 
     case = None
     if options.open and not table.choices:
         opening = casework.CaseOpening(reading, options.issue, read_policy_query(options), name=options.name)
-        with open_store(options) as store:
+        with shared.open_store(options) as store:
             case = open_unclear_case(store, table, split_report(text).said or text, opening, now_in_utc(), EntryDetails(find_author(None)))
         lines += ["", "A case was opened with a note of these words. No demand was recorded:"]
     guessed = {**advice_forms.advice_to_json(advice), "guessed": True, "reply": ""}
@@ -228,7 +216,7 @@ def _make_table(options: argparse.Namespace, mail: MailFacts | None) -> tuple[Re
     packs = compiled_packs(question)
     subject = _read_subject(options, mail, packs, for_table=True)
     table = make_table(subject.reading, question, packs, component=subject.component, issuer=subject.issuer, doubts=subject.doubts)
-    note_unknown_cluster(subject.reading)
+    shared.note_unknown_cluster(subject.reading)
     if options.demand or split_report(_read_description(options)).said:
         print_note("Find support's demand below.")
     lines = table_lines(table, width(), full=options.full)
@@ -297,8 +285,8 @@ def _read_subject(
         report = read_report(text, question, packs, options.issuer, for_table=for_table)
         return _AdviceSubject(report.reading, component or report.component, report.issuer, NO_MAIL_DOUBTS)
     if mail is None:
-        return _AdviceSubject(read_case_system(options.system, question), component, options.issuer, NO_MAIL_DOUBTS)
-    reading = read_case_system(options.system, question) if options.system else reading_of_mail(mail, question)
+        return _AdviceSubject(shared.read_case_system(options.system, question), component, options.issuer, NO_MAIL_DOUBTS)
+    reading = shared.read_case_system(options.system, question) if options.system else reading_of_mail(mail, question)
     issuer = options.issuer or mail.issuer
     mail_component, doubts = meant_in_mail(mail, reading, question, packs, issuer, has_system=bool(options.system))
     return _AdviceSubject(reading, component or mail_component, issuer, doubts)
@@ -352,7 +340,7 @@ def _print(options: argparse.Namespace, document: Mapping[str, Any], lines: list
     """Print `document` as JSON or `lines` as text, with the case that `--open` opened, if any."""
     if case is not None:
         document = {**document, "case": case_to_json(case)}
-        lines = [*lines, "", *case_reports(options).opened(case).splitlines(), *remind_of_issue(case)]
+        lines = [*lines, "", *shared.case_reports(options).opened(case).splitlines(), *shared.remind_of_issue(case)]
     elif options.open:
         document = {**document, "case": None}
         lines = [*lines, "No case was opened."]

@@ -33,28 +33,7 @@ from supportable.case.packets import packets
 from supportable.case.rehearsal import rehearsal_setup
 from supportable.case.stores.store import CaseStore
 from supportable.case.summaries import with_present_step, with_store_in_commands
-from supportable.cli.case import advise, entries, letter
-from supportable.cli.case.shared import (
-    FORMATS,
-    TEXT_OR_JSON,
-    case_arguments,
-    case_reports,
-    component_argument,
-    entry_arguments,
-    judging_arguments,
-    load_instead_of_file,
-    load_named_case,
-    may_name_case,
-    note_unknown_cluster,
-    open_store,
-    pack_cache,
-    read_attached,
-    read_case,
-    read_case_system,
-    remind_of_issue,
-    store_arguments,
-    store_location,
-)
+from supportable.cli.case import advise, entries, letter, shared
 from supportable.cli.given_system import is_description
 from supportable.cli.question import read_policy_query
 from supportable.cli.terminal import (
@@ -86,7 +65,7 @@ def commands() -> Mapping[str, Command]:
         **advise.commands(),
         "open": Command("check a deployment and open a case for one issue", _open_arguments, _open),
         "list": Command("list cases, most urgent first", _list_arguments, _list),
-        "show": Command("show a case and its history", case_arguments, _show),
+        "show": Command("show a case and its history", shared.case_arguments, _show),
         "next": Command("show what each party must, may and must not do now, and the next step", _next_arguments, _next),
         **entries.commands(),
         "conduct": Command("check compliance with the policy: actions not allowed, duties not met", _conduct_arguments, _conduct),
@@ -123,8 +102,8 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
         help="a suspected third-party component, by product, maker or kind (repeatable)",
     )
     entries.kind_arguments(parser)
-    judging_arguments(parser)
-    entry_arguments(parser)
+    shared.judging_arguments(parser)
+    shared.entry_arguments(parser)
     # The positional arguments are paths, so trailing words must not be joined into one text.
     parser.set_defaults(words_last=False)
 
@@ -148,11 +127,11 @@ def _open(options: argparse.Namespace) -> int:
         ticket=options.ticket,
         suspects=_suspects(options),
     )
-    files, contents = read_attached(options)
-    with open_store(options) as store:
+    files, contents = shared.read_attached(options)
+    with shared.open_store(options) as store:
         earlier_cases = store.cases()
         case = casework.open_case(store, opening, current_time, EntryDetails(find_author(options.person), files), contents)
-    print_report(case_reports(options).opened(case))
+    print_report(shared.case_reports(options).opened(case))
     duplicate_summary = {"title": case.opening["title"], "deployment": case.deployment.name, "status": "open"}
     for row in earlier_cases:
         if duplicate_summary.items() <= row.summary.items():
@@ -161,8 +140,8 @@ def _open(options: argparse.Namespace) -> int:
 
 
 def _read_system_with_notes(arguments: list[str], question: PolicyQuery) -> Reading:
-    reading = read_case_system(arguments, question)
-    note_unknown_cluster(reading)
+    reading = shared.read_case_system(arguments, question)
+    shared.note_unknown_cluster(reading)
     if is_description(arguments):
         unrecognised = [phrase.typed for phrase in reading.deployment.parsed_phrases if not phrase.values]
         if unrecognised:
@@ -184,36 +163,36 @@ def _list_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--owner", metavar="NAME", help="only cases with this owner")
     parser.add_argument("--open", action="store_true", help="only open cases")
     parser.add_argument("--late", action="store_true", help="only cases whose next step is overdue")
-    store_arguments(parser)
+    shared.store_arguments(parser)
 
 
 def _list(options: argparse.Namespace) -> int:
     owner = options.owner or (find_author(None) if options.mine else None)
     if owner == "":
         raise UsageError("your user name is not known", hint="set SUPPORTABLE_PERSON to your name, or use `--owner NAME`")
-    with open_store(options) as store:
-        rows = [with_present_step(store, row, pack_cache()) for row in summaries.list_cases(store)]
+    with shared.open_store(options) as store:
+        rows = [with_present_step(store, row, shared.pack_cache()) for row in summaries.list_cases(store)]
         rows = [with_store_in_commands(store, row) for row in rows]
     matching = [row for row in rows if brief.matches_filters(row.summary, today(), owner=owner, is_open=options.open, late=options.late)]
-    print_report(case_reports(options).listing(brief.by_urgency(matching, today()), _shown_location(options), today(), store.option))
+    print_report(shared.case_reports(options).listing(brief.by_urgency(matching, today()), _shown_location(options), today(), store.option))
     return MET
 
 
 def _shown_location(options: argparse.Namespace) -> str:
     # Never show the password in a URL.
-    location = without_password(store_location(options))
+    location = without_password(shared.store_location(options))
     scheme, separator, rest = location.partition("://")
     return f"{scheme}://{rest.rpartition('@')[2]}" if separator else f"`{location}`"
 
 
 def _show(options: argparse.Namespace) -> int:
-    case = read_case(options)
-    print_report(case_reports(options).show(case))
+    case = shared.read_case(options)
+    print_report(shared.case_reports(options).show(case))
     return MET
 
 
 def _next_arguments(parser: argparse.ArgumentParser) -> None:
-    case_arguments(parser)
+    shared.case_arguments(parser)
     parser.add_argument(
         "--party", metavar="PARTY", type=normalise_choice, default="", help=f"only this party: a vendor's name, or {', '.join(PARTIES)}"
     )
@@ -221,37 +200,37 @@ def _next_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _next(options: argparse.Namespace) -> int:
-    case = read_case(options)
+    case = shared.read_case(options)
     party = require_party(case, options.party) if options.party else ""
     duties = case.next_acts(only_of_the_case=options.format != "json")
-    print_report(case_reports(options).next_acts(case, duties, party, options.all))
+    print_report(shared.case_reports(options).next_acts(case, duties, party, options.all))
     return MET
 
 
 def _conduct_arguments(parser: argparse.ArgumentParser) -> None:
-    case_arguments(parser)
+    shared.case_arguments(parser)
     parser.add_argument("--as-of", metavar="DATE", help="check deadlines as of this date (default: today)")
 
 
 def _conduct(options: argparse.Namespace) -> int:
     until = parse_date(options.as_of) if options.as_of else today()
-    case = read_case(options)
+    case = shared.read_case(options)
     problems = case.conduct(until)
-    print_report(case_reports(options).conduct(case, problems, until))
+    print_report(shared.case_reports(options).conduct(case, problems, until))
     return NOT_MET if problems else MET
 
 
 def _rehearse_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("paths", metavar="PATH", nargs="+", help="evidence, as for `supportable check`, a description, or the id of a case")
-    component_argument(parser)
-    judging_arguments(parser)
-    store_arguments(parser, (*FORMATS, "mermaid"))
+    shared.component_argument(parser)
+    shared.judging_arguments(parser)
+    shared.store_arguments(parser, (*shared.FORMATS, "mermaid"))
 
 
 def _rehearse(options: argparse.Namespace) -> int:
-    report = case_reports(options)
-    if may_name_case(options.paths):
-        rehearsal = rehearsal_setup.rehearse_case(load_instead_of_file(options.paths[0], options))
+    report = shared.case_reports(options)
+    if shared.may_name_case(options.paths):
+        rehearsal = rehearsal_setup.rehearse_case(shared.load_instead_of_file(options.paths[0], options))
     else:
         question = read_policy_query(options)
         system = _read_system_with_notes(options.paths, question) if is_description(options.paths) else options.paths
@@ -262,16 +241,16 @@ def _rehearse(options: argparse.Namespace) -> int:
 
 def _verify_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    store_arguments(parser, TEXT_OR_JSON)
+    shared.store_arguments(parser, shared.TEXT_OR_JSON)
     parser.add_argument("--receipt", metavar="N:DIGEST", default="", help="also check against a receipt saved from `case show`")
 
 
 def _verify(options: argparse.Namespace) -> int:
-    with open_store(options) as store:
-        verification = casework.verify_case(store, options.case, options.receipt, pack_cache())
+    with shared.open_store(options) as store:
+        verification = casework.verify_case(store, options.case, options.receipt, shared.pack_cache())
         if not verification.problems:
             _note_secrets(store, options.case)
-    print_report(case_reports(options).verified(verification, bool(options.receipt)))
+    print_report(shared.case_reports(options).verified(verification, bool(options.receipt)))
     return FAILED if verification.problems else MET
 
 
@@ -283,11 +262,11 @@ def _note_secrets(store: CaseStore, name: str) -> None:
 def _export_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     parser.add_argument("-o", "--output", metavar="FILE", help="the file to write (default: standard output)")
-    store_arguments(parser, TEXT_OR_JSON)
+    shared.store_arguments(parser, shared.TEXT_OR_JSON)
 
 
 def _export(options: argparse.Namespace) -> int:
-    with open_store(options) as store:
+    with shared.open_store(options) as store:
         lines = casework.export_case(store, options.case)
         _note_secrets(store, options.case)
     if options.output is None:
@@ -301,12 +280,12 @@ def _export(options: argparse.Namespace) -> int:
 
 def _import_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("file", metavar="FILE", help="a file written by `supportable case export`")
-    store_arguments(parser, TEXT_OR_JSON)
+    shared.store_arguments(parser, shared.TEXT_OR_JSON)
 
 
 def _import(options: argparse.Namespace) -> int:
-    with open_store(options) as store:
-        imported = casework.import_case(store, Path(options.file), pack_cache())
+    with shared.open_store(options) as store:
+        imported = casework.import_case(store, Path(options.file), shared.pack_cache())
     if imported.was_there:
         outcome = "already exists with the same events"
     elif imported.before:
@@ -327,7 +306,7 @@ def _packet_arguments(parser: argparse.ArgumentParser) -> None:
         default="maker",
         help=f"the recipient: {recipients} (default: the component's vendor)",
     )
-    component_argument(parser)
+    shared.component_argument(parser)
     parser.add_argument("-o", "--output", metavar="FILE", required=True, help="the ZIP file to write")
     parser.add_argument("--keep-names", action="store_true", help="do not replace the names of machines, clusters and domains")
     parser.add_argument(
@@ -337,7 +316,7 @@ def _packet_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--mapping", metavar="FILE", help="write the names and their pseudonyms to FILE, for your own use")
     parser.add_argument("--force", action="store_true", help="overwrite existing files")
-    store_arguments(parser, TEXT_OR_JSON)
+    shared.store_arguments(parser, shared.TEXT_OR_JSON)
 
 
 def _packet(options: argparse.Namespace) -> int:
@@ -348,8 +327,8 @@ def _packet(options: argparse.Namespace) -> int:
     output = Path(options.output)
     mapping = Path(options.mapping) if options.mapping else None
     check_output_paths([output, mapping] if mapping else [output], options.force)
-    with open_store(options) as store:
-        case = _view_for_recipient(load_named_case(store, options), options.to)
+    with shared.open_store(options) as store:
+        case = _view_for_recipient(shared.load_named_case(store, options), options.to)
         recipient = resolve_party(case, options.to)
         require_choice(recipient, packets.RECIPIENTS, "packet recipient")
         build = partial(packets.build_packet, store, case, recipient, options.keep_names)
@@ -362,7 +341,7 @@ def _packet(options: argparse.Namespace) -> int:
     from supportable.case.packets import packet_files
 
     print_report(packet_files.describe_packet(packet, options.output, options.format))
-    for line in remind_of_issue(case):
+    for line in shared.remind_of_issue(case):
         print_note(line)
     return MET
 
@@ -395,12 +374,12 @@ def _files_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
     parser.add_argument("-o", "--output", metavar="FOLDER", help="save the files in FOLDER, each prefixed with its event number")
     parser.add_argument("--force", action="store_true", help="overwrite existing files")
-    store_arguments(parser, ("text",))
+    shared.store_arguments(parser, ("text",))
 
 
 def _files(options: argparse.Namespace) -> int:
-    with open_store(options) as store:
-        digests = list_attachments(load_named_case(store, options))
+    with shared.open_store(options) as store:
+        digests = list_attachments(shared.load_named_case(store, options))
         _note_secrets(store, options.case)
         to_save = []
         if options.output:

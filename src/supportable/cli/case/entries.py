@@ -31,20 +31,9 @@ from supportable.case.entries import (
     parse_entry_time,
 )
 from supportable.case.environments import judge_environment
+from supportable.case.log import command_types
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import CaseCommand as Entry
-from supportable.case.log.command_types import (
-    EntryDetails,
-    EraseTexts,
-    FulfilRequest,
-    MakeRequest,
-    PerformAct,
-    RecordEntry,
-    RecordReply,
-    RecordTrials,
-    ReopenCase,
-    RetractEntry,
-)
 from supportable.case.log.commands import EVERY_TIME, ROLES, VENDOR_REPLIES
 from supportable.case.log.date_input import local_time, parse_date
 from supportable.case.log.state import reproduction_of
@@ -104,7 +93,7 @@ def _add_entry(options: argparse.Namespace, entry: Entry, at: str) -> int:
     files, contents = read_attached(options)
     with open_store(options) as store:
         case = casework.record_entry(
-            store, load_named_case(store, options), entry, at, contents, EntryDetails(find_author(options.person), files)
+            store, load_named_case(store, options), entry, at, contents, command_types.EntryDetails(find_author(options.person), files)
         )
     return _print_recorded(options, case)
 
@@ -166,7 +155,7 @@ def _text_argument(parser: argparse.ArgumentParser) -> None:
 
 def _act(options: argparse.Namespace) -> int:
     at = now_in_utc()
-    return _add_entry(options, PerformAct(options.party, options.act, parse_entry_time(options.at, at), options.text), at)
+    return _add_entry(options, command_types.PerformAct(options.party, options.act, parse_entry_time(options.at, at), options.text), at)
 
 
 def _refer_arguments(parser: argparse.ArgumentParser) -> None:
@@ -179,12 +168,17 @@ def _refer_arguments(parser: argparse.ArgumentParser) -> None:
 def _refer(options: argparse.Namespace) -> int:
     at = now_in_utc()
     when = parse_entry_time(options.at, at)
-    engaged = [PerformAct("customer", "engage-vendor", when, options.engaged)] if options.engaged else []
-    referral = PerformAct("support-provider", "refer-to-vendor", when, options.text)
+    engaged = [command_types.PerformAct("customer", "engage-vendor", when, options.engaged)] if options.engaged else []
+    referral = command_types.PerformAct("support-provider", "refer-to-vendor", when, options.text)
     files, contents = read_attached(options)
     with open_store(options) as store:
         case = casework.record_entries(
-            store, load_named_case(store, options), [*engaged, referral], at, contents, EntryDetails(find_author(options.person), files)
+            store,
+            load_named_case(store, options),
+            [*engaged, referral],
+            at,
+            contents,
+            command_types.EntryDetails(find_author(options.person), files),
         )
     return _print_recorded(options, case)
 
@@ -209,7 +203,7 @@ def _ask(options: argparse.Namespace) -> int:
     at = now_in_utc()
     when = parse_entry_time(options.at, at)
     until = _parse_due_date(options.until, when, must_be_future=True)
-    return _add_entry(options, MakeRequest(options.party, options.text, options.by, when, until), at)
+    return _add_entry(options, command_types.MakeRequest(options.party, options.text, options.by, when, until), at)
 
 
 def _arrived_arguments(parser: argparse.ArgumentParser) -> None:
@@ -224,7 +218,7 @@ def _arrived_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _arrived(options: argparse.Namespace) -> int:
     at = now_in_utc()
-    return _add_entry(options, FulfilRequest(options.by, parse_entry_time(options.at, at), options.event, options.text), at)
+    return _add_entry(options, command_types.FulfilRequest(options.by, parse_entry_time(options.at, at), options.event, options.text), at)
 
 
 def _reply_arguments(parser: argparse.ArgumentParser) -> None:
@@ -247,7 +241,7 @@ def _reply_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _reply(options: argparse.Namespace) -> int:
     at = now_in_utc()
-    reply = RecordReply(
+    reply = command_types.RecordReply(
         party=options.party,
         answer=options.answer,
         when=parse_entry_time(options.at, at),
@@ -294,7 +288,7 @@ def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile],
             when=parse_entry_time(options.at, at),
             by=options.by,
             today=PolicyQuery(as_of=today(), known=today(), cache=pack_cache()),
-            entry_details=EntryDetails(find_author(options.person), files),
+            entry_details=command_types.EntryDetails(find_author(options.person), files),
             contents=contents,
         )
     print_report(case_reports(options).compared(case.view_for(component_id), comparison))
@@ -341,7 +335,7 @@ def _correct_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _correct(options: argparse.Namespace) -> int:
     at = now_in_utc()
-    return _add_entry(options, RetractEntry(options.event, options.why, options.by, parse_entry_time(options.at, at)), at)
+    return _add_entry(options, command_types.RetractEntry(options.event, options.why, options.by, parse_entry_time(options.at, at)), at)
 
 
 def _reopen_arguments(parser: argparse.ArgumentParser) -> None:
@@ -353,7 +347,7 @@ def _reopen_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _reopen(options: argparse.Namespace) -> int:
     at = now_in_utc()
-    return _add_entry(options, ReopenCase(options.why, options.by, parse_entry_time(options.at, at)), at)
+    return _add_entry(options, command_types.ReopenCase(options.why, options.by, parse_entry_time(options.at, at)), at)
 
 
 def _forget_arguments(parser: argparse.ArgumentParser) -> None:
@@ -371,8 +365,8 @@ def _forget(options: argparse.Namespace) -> int:
     with open_store(options) as store:
         case = load_named_case(store, options)
         removal, erased = erasure.plan_erasure(case.log, options.events)
-        entry = EraseTexts(erased, options.why, options.by, parse_entry_time(options.at, at))
-        case = casework.erase_texts(store, case, entry, at, removal, EntryDetails(find_author(options.person)))
+        entry = command_types.EraseTexts(erased, options.why, options.by, parse_entry_time(options.at, at))
+        case = casework.erase_texts(store, case, entry, at, removal, command_types.EntryDetails(find_author(options.person)))
     return _print_recorded(options, case)
 
 
@@ -418,14 +412,14 @@ def _trial(options: argparse.Namespace) -> int:
         system = read_case_system(options.paths, question_of(case.opening))
         vouched = bool(options.vouched_by)
         environment, evidence_files = judge_environment(case, store, system, options.environment, options.role, pack_cache(), vouched)
-        trial = RecordTrials(
+        trial = command_types.RecordTrials(
             environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by
         )
         entries: list[Entry] = [trial]
         if options.every_time and case.ledger.goal != TrialThresholds(**EVERY_TIME):
-            entries.insert(0, RecordEntry("goal", options.by, when, EVERY_TIME))
+            entries.insert(0, command_types.RecordEntry("goal", options.by, when, EVERY_TIME))
         case = casework.record_entries(
-            store, case, entries, at, {**evidence_files, **contents}, EntryDetails(find_author(options.person), files)
+            store, case, entries, at, {**evidence_files, **contents}, command_types.EntryDetails(find_author(options.person), files)
         )
     print_report(case_reports(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))
     is_unfit = environment.role == "reference" and not environment.is_reference

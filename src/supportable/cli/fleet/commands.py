@@ -21,21 +21,7 @@ from pathlib import Path
 from supportable.answer.gate import GateResult, groups_meet
 from supportable.answer.groups import Group
 from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_fail_on_with
-from supportable.cli.fleet import over_time
-from supportable.cli.fleet.shared import (
-    FORMAT_DEFAULT_HELP,
-    choose_report,
-    distinct_limit_argument,
-    fleet_arguments,
-    fleet_question,
-    full_argument,
-    hide_pandas,
-    inventory_argument,
-    mapping_argument,
-    mapping_file,
-    save_or_print,
-    show_progress,
-)
+from supportable.cli.fleet import over_time, shared
 from supportable.cli.given_system import spell_command
 from supportable.cli.question import load_extra_packs, vocabulary_argument
 from supportable.cli.terminal import MET, NOTHING, Command, colour, exit_code, print_note, print_report, require_choice, width, write_draft
@@ -72,12 +58,12 @@ def _interruptible(run: Callable[[argparse.Namespace], int], options: argparse.N
     from supportable.fleet.inventory.formats.interrupts import cancel_queries_on_interrupt
 
     is_on_spark = getattr(options, "engine", "") == "spark"
-    with cancel_queries_on_interrupt(), nullcontext() if is_on_spark else hide_pandas():
+    with cancel_queries_on_interrupt(), nullcontext() if is_on_spark else shared.hide_pandas():
         return run(options)
 
 
 def _init_arguments(parser: argparse.ArgumentParser) -> None:
-    inventory_argument(parser)
+    shared.inventory_argument(parser)
     parser.add_argument("-o", "--output", metavar="FILE", help="the output file (default: standard output)")
     vocabulary_argument(parser)
 
@@ -99,8 +85,8 @@ def _init(options: argparse.Namespace) -> int:
 
 
 def _normalise_arguments(parser: argparse.ArgumentParser) -> None:
-    inventory_argument(parser)
-    mapping_argument(parser)
+    shared.inventory_argument(parser)
+    shared.mapping_argument(parser)
     vocabulary_argument(parser)
     parser.add_argument("-o", "--output", metavar="FILE", required=True, help="the Parquet file to write")
 
@@ -109,7 +95,8 @@ def _normalise(options: argparse.Namespace) -> int:
     if Path(options.output).suffix.lower() != ".parquet":
         raise UsageError(f"`{options.output}` does not end in .parquet", hint="the normalised inventory is written as one Parquet file")
     report = judging.normalise(
-        judging.FleetQuestion(options.inventory, mapping_file(options.mapping), packs=load_extra_packs(options)), Path(options.output)
+        judging.FleetQuestion(options.inventory, shared.mapping_file(options.mapping), packs=load_extra_packs(options)),
+        Path(options.output),
     )
     counts = f"{many(report.deployments)} from {many(report.rows, 'row')}; {many(report.rows_set_aside, 'row')} skipped"
     print_report("".join(f"{printable(line)}\n" for line in (f"{options.output}: {counts}", *report.omissions, *report.proposal)))
@@ -117,7 +104,7 @@ def _normalise(options: argparse.Namespace) -> int:
 
 
 def _check_arguments(parser: argparse.ArgumentParser) -> None:
-    fleet_arguments(parser)
+    shared.fleet_arguments(parser)
     parser.add_argument(
         "--change",
         action="append",
@@ -148,25 +135,25 @@ def _check_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="OUT",
         help="write one row per system with its group, findings and fixes: a workbook (.xlsx), or a destination as for -o",
     )
-    distinct_limit_argument(parser)
-    full_argument(parser)
+    shared.distinct_limit_argument(parser)
+    shared.full_argument(parser)
     parser.add_argument(
         "--deciding", action="store_true", help="also find the missing facts that would decide the most results (several times slower)"
     )
-    parser.add_argument("--format", metavar="FORMAT", help=f"the format of the summary: text, json or html {FORMAT_DEFAULT_HELP}")
+    parser.add_argument("--format", metavar="FORMAT", help=f"the format of the summary: text, json or html {shared.FORMAT_DEFAULT_HELP}")
     parser.add_argument("--report", metavar="FILE", help="where to write the summary (default: standard output)")
     add_fail_on(parser, "0 all supported without assumptions; 10 some not supported, or limited; 11 some undecided, or with assumptions")
     parser.add_argument("--exit-zero", action="store_true", help="exit with 0 regardless of the result")
 
 
 def _check(options: argparse.Namespace) -> int:
-    choose_report(options, ("text", "json", "html"))
+    shared.choose_report(options, ("text", "json", "html"))
     _refuse_conflicting_options(options)
     if options.change:
         from supportable.cli.fleet.change import check_fleet_change
 
-        report, code = check_fleet_change(options, fleet_question(options), show_progress)
-        save_or_print(report, options.report)
+        report, code = check_fleet_change(options, shared.fleet_question(options), shared.show_progress)
+        shared.save_or_print(report, options.report)
         return MET if options.exit_zero else code
 
     cache = cache_folder(os.environ)
@@ -177,10 +164,10 @@ def _check(options: argparse.Namespace) -> int:
         from supportable.fleet import on_spark
 
         cluster = on_spark.Cluster(options.master, options.remote)
-        checked = on_spark.check_fleet(question, options.output, show_progress, cache, cluster, options.answers)
+        checked = on_spark.check_fleet(question, options.output, shared.show_progress, cache, cluster, options.answers)
     else:
-        checked = judging.check_fleet(question, options.output, show_progress, cache, options.engine, options.answers)
-    save_or_print(judging.render(checked, options.format, width(), full, colour=coloured, plan=_spell_plan(options)), options.report)
+        checked = judging.check_fleet(question, options.output, shared.show_progress, cache, options.engine, options.answers)
+    shared.save_or_print(judging.render(checked, options.format, width(), full, colour=coloured, plan=_spell_plan(options)), options.report)
 
     result = checked.standing
     if options.fail_on and checked.answers is not None and result is not GateResult.NOTHING:
@@ -207,7 +194,7 @@ def _question_for_check(options: argparse.Namespace, *, full: bool) -> judging.F
     """Return what to check, without the slow searches whose results the report would not show."""
     is_html = options.format == "html"
     shows_fixes = is_html or (options.format == "text" and full)
-    question = fleet_question(options)._replace(
+    question = shared.fleet_question(options)._replace(
         different_max=options.different,
         plans_max=PLANS_MAX if is_html else 0,
         names_releases=shows_fixes,
@@ -239,14 +226,14 @@ def _spell_plan(options: argparse.Namespace) -> str:
 
 
 def _explain_arguments(parser: argparse.ArgumentParser) -> None:
-    fleet_arguments(parser)
+    shared.fleet_arguments(parser)
     parser.add_argument("key", metavar="KEY", help="the key of the system, or the name of one of its nodes")
     parser.add_argument("--format", metavar="FORMAT", default="text", help="as for `supportable check` (default: text)")
 
 
 def _explain(options: argparse.Namespace) -> int:
     require_choice(options.format, ("text", "json", "markdown", "html", "sarif", "junit"), "format")
-    judgement = judging.explain_key(fleet_question(options), options.key, cache_folder(os.environ))
+    judgement = judging.explain_key(shared.fleet_question(options), options.key, cache_folder(os.environ))
     report = render(judgement, options.format, width=width())
     if options.format == "text" and judgement.answer is not None:
         report += render_advice(judgement.answer.typed_words.undated_software, width())

@@ -13,36 +13,10 @@ import sys
 from collections import Counter
 from pathlib import Path
 
+from supportable.cli import terminal
 from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_fail_on_with
-from supportable.cli.fleet.shared import (
-    FORMAT_DEFAULT_HELP,
-    choose_format,
-    choose_report,
-    distinct_limit_argument,
-    fleet_arguments,
-    fleet_question,
-    full_argument,
-    inventory_argument,
-    mapping_argument,
-    mapping_file,
-    save_or_print,
-    show_progress,
-)
+from supportable.cli.fleet import shared
 from supportable.cli.question import documents_argument, issuers_argument, load_extra_packs
-from supportable.cli.terminal import (
-    MET,
-    NOT_MET,
-    NOTHING,
-    UNDECIDED,
-    Command,
-    colour,
-    exit_code,
-    parse_date,
-    print_note,
-    require_choice,
-    today,
-    width,
-)
 from supportable.errors import UsageError
 from supportable.files.cache import cache_folder
 from supportable.fleet import judging
@@ -54,7 +28,7 @@ from supportable.formatting.words import printable
 
 
 def _plan_arguments(parser: argparse.ArgumentParser) -> None:
-    fleet_arguments(parser)
+    shared.fleet_arguments(parser)
     parser.add_argument("--to", metavar="LEVEL", default="full", help="the target support level: full or limited (default: full)")
     issuers_argument(parser, "plan only for this vendor (repeatable; default: all)")
     parser.add_argument("--until", metavar="DATE", help="the date until which the result must stay supported (default: three years ahead)")
@@ -63,12 +37,12 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
         "--allow", action="append", default=[], metavar="FIELD=VALUES", help="restrict this field to these comma-separated values"
     )
     parser.add_argument("--cost", metavar="FILE", help="your own model of changes and costs, which overrides the built-in one")
-    distinct_limit_argument(parser)
+    shared.distinct_limit_argument(parser)
     parser.add_argument(
         "-o", "--output", metavar="OUT", help="write one row per system to a workbook (.xlsx), a file or a table, as in `fleet check`"
     )
     parser.add_argument(
-        "--format", metavar="FORMAT", help=f"text, json, html, or csv for the rows instead of the summary {FORMAT_DEFAULT_HELP}"
+        "--format", metavar="FORMAT", help=f"text, json, html, or csv for the rows instead of the summary {shared.FORMAT_DEFAULT_HELP}"
     )
     parser.add_argument("--report", metavar="FILE", help="where to write the report (default: standard output)")
 
@@ -78,8 +52,8 @@ def _plan(options: argparse.Namespace) -> int:
     from supportable.plan import make
     from supportable.policy.engine.clauses import Level
 
-    require_choice(options.to, ("full", "limited"), "level to plan for")
-    choose_report(options, plan.FORMATS)
+    terminal.require_choice(options.to, ("full", "limited"), "level to plan for")
+    shared.choose_report(options, plan.FORMATS)
     if options.format == "csv" and options.output:
         raise UsageError(
             "`--format csv` and `-o` both write the rows", hint="use only one of them; `--report FILE` saves the CSV to a file"
@@ -87,53 +61,53 @@ def _plan(options: argparse.Namespace) -> int:
     keep = tuple(make.parse_field_name(name) for name in options.keep)
     cost = Path(options.cost) if options.cost else None
     allowed_values = make.parse_field_values(options.allow, keep, "--allow")
-    question = fleet_question(options)._replace(different_max=options.different)
+    question = shared.fleet_question(options)._replace(different_max=options.different)
     cache = cache_folder(os.environ)
-    until = "" if options.until is None else parse_date(options.until)
+    until = "" if options.until is None else terminal.parse_date(options.until)
     if until and until < question.as_of:
         raise UsageError(f"`--until {options.until}` is before {question.as_of}", hint="specify a later date")
     request = make.Request(Level[options.to.upper()], tuple(options.issuer), keep, allowed_values, cost, until=until)
     if options.format == "csv":
-        fleet_plan, text = plan.plan_fleet_as_csv(question, request, show_progress, cache)
+        fleet_plan, text = plan.plan_fleet_as_csv(question, request, shared.show_progress, cache)
     else:
-        fleet_plan = plan.plan_fleet(question, request, options.output, show_progress, cache)
-        text = plan.render(fleet_plan, options.format, width())
-    save_or_print(text, options.report)
+        fleet_plan = plan.plan_fleet(question, request, options.output, shared.show_progress, cache)
+        text = plan.render(fleet_plan, options.format, terminal.width())
+    shared.save_or_print(text, options.report)
     if not fleet_plan.planned:
         # No system needs a plan: either some stay supported as they are, or there was nothing to check.
-        return MET if fleet_plan.without_work else NOTHING
+        return terminal.MET if fleet_plan.without_work else terminal.NOTHING
     has_plan_for_all = fleet_plan.lifted == fleet_plan.planned
     if has_plan_for_all:
-        return MET
-    return NOT_MET if fleet_plan.deployments["no way"] else UNDECIDED
+        return terminal.MET
+    return terminal.NOT_MET if fleet_plan.deployments["no way"] else terminal.UNDECIDED
 
 
 def _forecast_arguments(parser: argparse.ArgumentParser) -> None:
-    fleet_arguments(parser)
+    shared.fleet_arguments(parser)
     parser.add_argument("--until", metavar="DATE", help="the last date of the forecast (default: three years ahead)")
-    distinct_limit_argument(parser)
-    full_argument(parser)
-    parser.add_argument("--format", metavar="FORMAT", help=f"text, json, html, or ics for a calendar {FORMAT_DEFAULT_HELP}")
+    shared.distinct_limit_argument(parser)
+    shared.full_argument(parser)
+    parser.add_argument("--format", metavar="FORMAT", help=f"text, json, html, or ics for a calendar {shared.FORMAT_DEFAULT_HELP}")
     parser.add_argument("-o", "--output", metavar="FILE", help="the output file (default: standard output)")
 
 
 def _forecast(options: argparse.Namespace) -> int:
     from supportable.plan.make import YEARS, years_after
 
-    options.format, options.output = choose_format(options.format, options.output, ("text", "json", "html", "ics"))
-    question = fleet_question(options)._replace(different_max=options.different)
-    until = years_after(question.as_of, YEARS) if options.until is None else parse_date(options.until)
+    options.format, options.output = shared.choose_format(options.format, options.output, ("text", "json", "html", "ics"))
+    question = shared.fleet_question(options)._replace(different_max=options.different)
+    until = years_after(question.as_of, YEARS) if options.until is None else terminal.parse_date(options.until)
     if until <= question.as_of:
         raise UsageError(f"`{until}` is not after `{question.as_of}`", hint="`--until` must be later than `--as-of` (default: today)")
-    forecast = over_time.forecast_fleet(question, until, show_progress, cache_folder(os.environ))
-    save_or_print(over_time.render_forecast(forecast, options.format, width(), options.full), options.output)
-    return MET
+    forecast = over_time.forecast_fleet(question, until, shared.show_progress, cache_folder(os.environ))
+    shared.save_or_print(over_time.render_forecast(forecast, options.format, terminal.width(), options.full), options.output)
+    return terminal.MET
 
 
 def _diff_arguments(parser: argparse.ArgumentParser) -> None:
-    inventory_argument(parser)
+    shared.inventory_argument(parser)
     parser.add_argument("later", metavar="LATER", nargs="?", help="the later inventory (default: the same)")
-    mapping_argument(parser)
+    shared.mapping_argument(parser)
     parser.add_argument("--later-mapping", metavar="FILE", help="the mapping of LATER (default: the same)")
     parser.add_argument("--before", action="append", default=[], metavar="PACK@REV", help="use this pack for the earlier side (repeatable)")
     parser.add_argument("--after", action="append", default=[], metavar="PACK@REV", help="use this pack for the later side (repeatable)")
@@ -143,32 +117,32 @@ def _diff_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--known", metavar="DATE[..DATE]", help="use only policies published by these dates, before and after (default: today)"
     )
-    distinct_limit_argument(parser)
-    full_argument(parser)
-    parser.add_argument("--format", metavar="FORMAT", help=f"text, json or html {FORMAT_DEFAULT_HELP}")
+    shared.distinct_limit_argument(parser)
+    shared.full_argument(parser)
+    parser.add_argument("--format", metavar="FORMAT", help=f"text, json or html {shared.FORMAT_DEFAULT_HELP}")
     parser.add_argument("-o", "--output", metavar="FILE", help="the output file (default: standard output)")
     add_fail_on(parser, "0 whatever changed", which="a system that is new or worse")
 
 
 def _diff(options: argparse.Namespace) -> int:
     refuse_fail_on_with(options, {"--document": options.document, "--different": options.different != NO_LIMIT})
-    options.format, options.output = choose_format(options.format, options.output, ("text", "json", "html"))
+    options.format, options.output = shared.choose_format(options.format, options.output, ("text", "json", "html"))
     earlier, later = _make_sides(options)
     if earlier == later and options.before == options.after:
         raise UsageError(
             "both sides are the same",
             hint="specify a second inventory, `--before` or `--after PACK@REV`, or two dates (`--as-of DATE..DATE`)",
         )
-    diff = over_time.diff_fleets(earlier, later, options.before, options.after, show_progress)._replace(fail_on=options.fail_on)
+    diff = over_time.diff_fleets(earlier, later, options.before, options.after, shared.show_progress)._replace(fail_on=options.fail_on)
     if options.fail_on and diff.changed is None:
         hint = "compare the inventory in parts, or use `fleet check --fail-on`"
         raise UsageError(f"`--fail-on` compares at most {many(over_time.ROWS_COMPARED)}", hint=hint)
-    coloured = options.output is None and colour()
-    save_or_print(over_time.render_diff(diff, options.format, width(), options.full, colour=coloured), options.output)
+    coloured = options.output is None and terminal.colour()
+    shared.save_or_print(over_time.render_diff(diff, options.format, terminal.width(), options.full, colour=coloured), options.output)
     if not options.fail_on:
-        return MET
+        return terminal.MET
     _note_gate(diff, options)
-    return exit_code(diff.standing)
+    return terminal.exit_code(diff.standing)
 
 
 def _make_sides(options: argparse.Namespace) -> tuple[judging.FleetQuestion, judging.FleetQuestion]:
@@ -177,7 +151,7 @@ def _make_sides(options: argparse.Namespace) -> tuple[judging.FleetQuestion, jud
     earlier_known, later_known = _parse_two_days(options.known)
     earlier = judging.FleetQuestion(
         inventory=options.inventory,
-        mapping=mapping_file(options.mapping),
+        mapping=shared.mapping_file(options.mapping),
         documents=tuple(options.document),
         packs=load_extra_packs(options),
         as_of=earlier_as_of,
@@ -186,7 +160,7 @@ def _make_sides(options: argparse.Namespace) -> tuple[judging.FleetQuestion, jud
     )
     later = earlier._replace(
         inventory=options.later or options.inventory,
-        mapping=mapping_file(options.later_mapping or options.mapping),
+        mapping=shared.mapping_file(options.later_mapping or options.mapping),
         as_of=later_as_of,
         known=later_known,
     )
@@ -201,18 +175,18 @@ def _note_gate(diff: FleetDiff, options: argparse.Namespace) -> None:
     if options.output or options.format != "text":
         left_out = [part.text for part in diff.reports[-1].left_out]
         for sentence in (*left_out, *describe_time(diff), *describe_gate(diff)):
-            print_note(printable(sentence))
+            terminal.print_note(printable(sentence))
     note_unknown_passed(options, Counter(change.row.group for change in diff.systems if change.is_new_or_worse))
 
 
 def _parse_two_days(text: str | None) -> tuple[str, str]:
     """Parse `DATE` or `DATE..DATE` into the dates before and after; the default for both is today."""
     if text is None:
-        return (today(),) * 2
+        return (terminal.today(),) * 2
     first, dots, last = text.partition("..")
-    return parse_date(first), parse_date(last if dots else first)
+    return terminal.parse_date(first), terminal.parse_date(last if dots else first)
 
 
-DIFF = Command("show which systems changed between two inventories, dates or policy revisions", _diff_arguments, _diff)
-PLAN = Command("plan the changes that a fleet needs, with due dates", _plan_arguments, _plan)
-FORECAST = Command("show which systems lose support, and when", _forecast_arguments, _forecast)
+DIFF = terminal.Command("show which systems changed between two inventories, dates or policy revisions", _diff_arguments, _diff)
+PLAN = terminal.Command("plan the changes that a fleet needs, with due dates", _plan_arguments, _plan)
+FORECAST = terminal.Command("show which systems lose support, and when", _forecast_arguments, _forecast)

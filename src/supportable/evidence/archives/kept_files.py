@@ -18,15 +18,7 @@ from itertools import chain
 from typing import BinaryIO, NamedTuple
 
 from supportable.errors import reason_of
-from supportable.evidence.archives.members import (
-    BEGINNING_BYTES,
-    CHUNK_BYTES,
-    ArchiveStopped,
-    FileRefused,
-    ListedFile,
-    TooLarge,
-    read_limited,
-)
+from supportable.evidence.archives import members
 from supportable.evidence.archives.search_budget import SearchBudget
 from supportable.evidence.file_text import text_of, text_of_beginning
 from supportable.evidence.layouts.layout import SECTION, ItemRole, matches_path
@@ -77,7 +69,7 @@ def _ends_like(pattern: str, name: str) -> bool:
     return matches_path(pattern, "/".join(name.split("/")[-depth:]))
 
 
-def kept_parts(entry: ListedFile, effort: SearchBudget) -> Iterator[KeptFile]:
+def kept_parts(entry: members.ListedFile, effort: SearchBudget) -> Iterator[KeptFile]:
     """Yield a file, or those of its sections that a layout lists. Only `ArchiveStopped`, which ends the whole archive, is raised."""
     if entry.link:
         yield KeptFile(entry.name, link=entry.link)
@@ -88,35 +80,35 @@ def kept_parts(entry: ListedFile, effort: SearchBudget) -> Iterator[KeptFile]:
             if base_name in _FILES_WITH_SECTIONS:
                 yield from _listed_sections(file, entry.name, effort)
             elif any(_ends_like(path, entry.name) for path in _PATHS_READ_PARTLY):
-                yield KeptFile(entry.name, text_of_beginning(file.read(BEGINNING_BYTES)))
+                yield KeptFile(entry.name, text_of_beginning(file.read(members.BEGINNING_BYTES)))
             else:
                 yield _read_whole(entry.name, _chunks(file), effort, text_of)
-    except ArchiveStopped:
+    except members.ArchiveStopped:
         raise
-    except FileRefused as refusal:
+    except members.FileRefused as refusal:
         yield KeptFile(entry.name, problem=FileProblem.DAMAGED, reason=str(refusal))
     except OSError as error:
         yield KeptFile(entry.name, problem=FileProblem.DAMAGED, reason=f"cannot be read: {reason_of(error)}")
 
 
-def kept_if_small(entry: ListedFile) -> Iterator[KeptFile]:
+def kept_if_small(entry: members.ListedFile) -> Iterator[KeptFile]:
     """Yield a file unless it is unreadable, or too large to be a deployment file or waiver file that a person wrote."""
-    with suppress(FileRefused, OSError), entry.open() as file:
-        data = file.read(BEGINNING_BYTES)
-        if len(data) < BEGINNING_BYTES:
+    with suppress(members.FileRefused, OSError), entry.open() as file:
+        data = file.read(members.BEGINNING_BYTES)
+        if len(data) < members.BEGINNING_BYTES:
             yield KeptFile(entry.name, text_of(data))
 
 
 def _chunks(file: BinaryIO) -> Iterator[bytes]:
-    return iter(partial(file.read, CHUNK_BYTES), b"")
+    return iter(partial(file.read, members.CHUNK_BYTES), b"")
 
 
 def _read_whole(name: str, chunks: Iterator[bytes], effort: SearchBudget, as_text: Callable[[bytes], str]) -> KeptFile:
     checked_chunks = filter(None, effort.guarded(chunks))
     try:
         # The chunks already have their size, so the size that `read_limited` asks for is ignored.
-        return KeptFile(name, as_text(read_limited(lambda _: next(checked_chunks, b""))))
-    except TooLarge as refusal:
+        return KeptFile(name, as_text(members.read_limited(lambda _: next(checked_chunks, b""))))
+    except members.TooLarge as refusal:
         return KeptFile(name, problem=FileProblem.TOO_LARGE, reason=str(refusal))
 
 

@@ -11,17 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 from typing import BinaryIO
 
-from supportable.evidence.archives.members import (
-    BYTES_MAX,
-    CHUNK_BYTES,
-    FILES_MAX,
-    RATIO_MAX,
-    ZIP_BOMB_REASON,
-    OverLimit,
-    TooLarge,
-    may_unpack,
-    size_text,
-)
+from supportable.evidence.archives import members
 
 PASSED_FACTOR = 8
 """This multiple of `bytes_max` may always be unpacked, at any ratio of compression."""
@@ -33,7 +23,7 @@ class SearchBudget:
     """The counters for one path that the user gave. Call `enter` and `leave` around each outermost packed file."""
 
     def __init__(self, bytes_max: int | None) -> None:
-        limit = BYTES_MAX if bytes_max is None else bytes_max
+        limit = members.BYTES_MAX if bytes_max is None else bytes_max
         self._unpacked_max = PASSED_FACTOR * limit
         self._kept_max = limit // 4
         self._unpacked = 0
@@ -44,7 +34,7 @@ class SearchBudget:
 
     def enter(self, packed: BinaryIO) -> None:
         """Begin a packed file that is not inside another: raise the limit by its size, and watch how much of it is read."""
-        self._unpacked_max += RATIO_MAX * packed.seek(0, 2)
+        self._unpacked_max += members.RATIO_MAX * packed.seek(0, 2)
         packed.seek(0)
         self._packed_position = packed.tell
 
@@ -56,19 +46,21 @@ class SearchBudget:
         """Count an entry or a header."""
         self._steps += 1
         if self._steps > STEPS_MAX:
-            raise OverLimit(f"it was not read completely: the limit of {STEPS_MAX:,} entries was reached")
+            raise members.OverLimit(f"it was not read completely: the limit of {STEPS_MAX:,} entries was reached")
 
     def unpack(self, count: int) -> None:
         self._unpacked += count
         if self._unpacked > self._unpacked_max:
-            raise OverLimit(f"it was not read completely: {ZIP_BOMB_REASON}")
+            raise members.OverLimit(f"it was not read completely: {members.ZIP_BOMB_REASON}")
 
     def keep(self, count: int) -> None:
         """Count a file that stays in memory."""
         self._kept += count
         self._kept_files += 1
-        if self._kept > self._kept_max or self._kept_files > FILES_MAX:
-            raise OverLimit(f"it was not read completely: the limit of {size_text(self._kept_max)} or {FILES_MAX:,} files was reached")
+        if self._kept > self._kept_max or self._kept_files > members.FILES_MAX:
+            raise members.OverLimit(
+                f"it was not read completely: the limit of {members.size_text(self._kept_max)} or {members.FILES_MAX:,} files was reached"
+            )
 
     def guarded(self, chunks: Iterator[bytes]) -> Iterator[bytes]:
         """Pass on the chunks of one file or section; raise `TooLarge` if they come from too few packed bytes."""
@@ -77,9 +69,9 @@ class SearchBudget:
             yield from chunks
             return
         # Allow for the decompressor's read-ahead.
-        start, size = position() - CHUNK_BYTES, 0
+        start, size = position() - members.CHUNK_BYTES, 0
         for chunk in chunks:
             size += len(chunk)
-            if not may_unpack(position() - start, size):
-                raise TooLarge(ZIP_BOMB_REASON)
+            if not members.may_unpack(position() - start, size):
+                raise members.TooLarge(members.ZIP_BOMB_REASON)
             yield chunk

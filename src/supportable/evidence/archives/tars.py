@@ -18,25 +18,7 @@ from collections.abc import Iterator
 from gzip import GzipFile
 from typing import TYPE_CHECKING, BinaryIO
 
-from supportable.evidence.archives import tar_headers
-from supportable.evidence.archives.members import (
-    BEGINNING_BYTES,
-    CHUNK_BYTES,
-    FILE_BYTES_MAX,
-    MIB,
-    ZIP_BOMB_REASON,
-    ArchiveStopped,
-    FileRefused,
-    LoadedFile,
-    Quota,
-    describe_oversized,
-    is_tar,
-    may_unpack,
-    name_member,
-    read_limited,
-    reading_order,
-    refuse_nested_archive,
-)
+from supportable.evidence.archives import members, tar_headers
 from supportable.evidence.archives.tar_headers import BLOCK, CUT, Header, read_headers
 from supportable.evidence.readers.reader import UnopenedFile
 
@@ -44,7 +26,7 @@ if TYPE_CHECKING:
     from _typeshed import WriteableBuffer
 
 # `xz -9` needs 65 MiB; a header may ask for 4 GiB.
-_XZ_MEMORY_BYTES_MAX = 80 * MIB
+_XZ_MEMORY_BYTES_MAX = 80 * members.MIB
 FAULTS = (zlib.error, lzma.LZMAError, struct.error, EOFError, OSError, RuntimeError, ValueError, ArithmeticError, LookupError)
 _SKIP_REASON_BY_KIND = {
     tar_headers.SYMBOLIC_LINK: "a symbolic link, which is not followed",
@@ -61,7 +43,7 @@ class _UncompressedTar:
 
     can_sort = True
 
-    def __init__(self, file: BinaryIO, quota: Quota) -> None:
+    def __init__(self, file: BinaryIO, quota: members.Quota) -> None:
         self._file = file
         self._quota = quota
         self._end = file.seek(0, io.SEEK_END)
@@ -69,7 +51,7 @@ class _UncompressedTar:
 
     def go(self, position: int) -> None:
         if position > self._end:
-            raise ArchiveStopped(f"the archive is {CUT}")
+            raise members.ArchiveStopped(f"the archive is {CUT}")
         self.position = self._file.seek(position)
 
     def read(self, count: int) -> bytes:
@@ -92,7 +74,7 @@ class _CompressedTar:
 
     can_sort = False
 
-    def __init__(self, unpacked: BinaryIO, file: BinaryIO, quota: Quota) -> None:
+    def __init__(self, unpacked: BinaryIO, file: BinaryIO, quota: members.Quota) -> None:
         self._unpacked = unpacked
         self._file = file
         self._quota = quota
@@ -100,8 +82,8 @@ class _CompressedTar:
 
     def go(self, position: int) -> None:
         while self.position < position:
-            if not self.read(min(CHUNK_BYTES, position - self.position)):
-                raise ArchiveStopped(f"the archive is {CUT}")
+            if not self.read(min(members.CHUNK_BYTES, position - self.position)):
+                raise members.ArchiveStopped(f"the archive is {CUT}")
 
     def read(self, count: int) -> bytes:
         data = self._unpacked.read(count)
@@ -140,29 +122,29 @@ class _Xz(io.RawIOBase):
         while True:
             if self._decoder.eof:
                 # An xz file may have several streams, one after the other.
-                data = self._decoder.unused_data or self._file.read(CHUNK_BYTES)
+                data = self._decoder.unused_data or self._file.read(members.CHUNK_BYTES)
                 if not data:
                     return 0
                 self._decoder = self._new_decoder()
             elif not self._decoder.needs_input:
                 data = b""
-            elif not (data := self._file.read(CHUNK_BYTES)):
+            elif not (data := self._file.read(members.CHUNK_BYTES)):
                 raise EOFError
             if unpacked := self._decoder.decompress(data, len(view)):
                 view[: len(unpacked)] = unpacked
                 return len(unpacked)
 
 
-def plain_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
+def plain_members(file: BinaryIO, name: str, quota: members.Quota) -> Iterator[members.LoadedFile | UnopenedFile]:
     """Yield the members of a tar archive in name order. Malformed content never raises an exception."""
     return _members(_UncompressedTar(file, quota), name, quota)
 
 
-def packed_members(file: BinaryIO, kind: str, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
+def packed_members(file: BinaryIO, kind: str, name: str, quota: members.Quota) -> Iterator[members.LoadedFile | UnopenedFile]:
     """Yield the members of a compressed tar archive in archive order. Other compressed files are reported as not read."""
     try:
         with decompressed(file, kind) as unpacked:
-            holds_tar = is_tar(unpacked.read(BLOCK))
+            holds_tar = members.is_tar(unpacked.read(BLOCK))
     except FAULTS:
         yield UnopenedFile(name, f"the {kind} file is {CUT}")
         return
@@ -181,14 +163,14 @@ def decompressed(file: BinaryIO, kind: str) -> BinaryIO:
     return BZ2File(file) if kind == "bzip2" else io.BufferedReader(_Xz(file))  # type: ignore[return-value]
 
 
-def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
+def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: members.Quota) -> Iterator[members.LoadedFile | UnopenedFile]:
     """Yield the members, and last the damage that ended the archive, if any. The members before the damage are still read."""
     to_read_later: list[Header] = []
     seen_names: set[str] = set()
     fault: str | None = None
     try:
         for header in read_headers(stream):
-            if quota.is_covered(name_member(name, header.name, backslash_separates=False)[0]):
+            if quota.is_covered(members.name_member(name, header.name, backslash_separates=False)[0]):
                 stream.skip_without_cost(header.size)
                 continue
             if header.kind == tar_headers.DIRECTORY or not quota.admits(header.name):
@@ -198,64 +180,66 @@ def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: Quota)
             else:
                 yield _read_member(stream, header, name, seen_names)
         _check_end(stream)
-    except FileRefused as refusal:
+    except members.FileRefused as refusal:
         fault = str(refusal)
     except FAULTS:
         fault = f"the archive is {CUT}"
-    for header in sorted(to_read_later, key=lambda header: reading_order(*header.name.split("/"))):
+    for header in sorted(to_read_later, key=lambda header: members.reading_order(*header.name.split("/"))):
         try:
             stream.go(header.start)
             yield _read_member(stream, header, name, seen_names)
-        except (FileRefused, *FAULTS) as error:
-            member_name, _ = name_member(name, header.name, backslash_separates=False)
-            yield UnopenedFile(member_name, str(error) if isinstance(error, FileRefused) else CUT)
+        except (members.FileRefused, *FAULTS) as error:
+            member_name, _ = members.name_member(name, header.name, backslash_separates=False)
+            yield UnopenedFile(member_name, str(error) if isinstance(error, members.FileRefused) else CUT)
     if fault:
         yield UnopenedFile(name, fault)
 
 
-def _read_member(stream: _UncompressedTar | _CompressedTar, header: Header, name: str, seen_names: set[str]) -> LoadedFile | UnopenedFile:
+def _read_member(
+    stream: _UncompressedTar | _CompressedTar, header: Header, name: str, seen_names: set[str]
+) -> members.LoadedFile | UnopenedFile:
     """Read the entry at the stream's position in the archive `name`, and add its name to `seen_names`."""
-    member_name, reason = name_member(name, header.name, backslash_separates=False)
+    member_name, reason = members.name_member(name, header.name, backslash_separates=False)
     if not reason and member_name in seen_names:
         reason = "its name appears twice in the archive, and only the first entry was read"
     seen_names.add(member_name)
     if not reason and header.kind != tar_headers.FILE:
         reason = _SKIP_REASON_BY_KIND.get(header.kind, "neither a file nor a directory")
-    if not reason and header.size > FILE_BYTES_MAX:
-        stream.spend(BEGINNING_BYTES)
-        return describe_oversized(member_name, header.size, stream.read(BEGINNING_BYTES))
+    if not reason and header.size > members.FILE_BYTES_MAX:
+        stream.spend(members.BEGINNING_BYTES)
+        return members.describe_oversized(member_name, header.size, stream.read(members.BEGINNING_BYTES))
     if reason:
         return UnopenedFile(member_name, reason, has_content=header.kind == tar_headers.FILE)
     try:
         data = _read_data(stream, header)
-    except ArchiveStopped:
+    except members.ArchiveStopped:
         raise
-    except FileRefused as refusal:
+    except members.FileRefused as refusal:
         return UnopenedFile(member_name, str(refusal))
-    reason = refuse_nested_archive(data)
-    return UnopenedFile(member_name, reason) if reason else LoadedFile(member_name, data)
+    reason = members.refuse_nested_archive(data)
+    return UnopenedFile(member_name, reason) if reason else members.LoadedFile(member_name, data)
 
 
 def _read_data(stream: _UncompressedTar | _CompressedTar, header: Header) -> bytes:
     """Return an entry's bytes. Raise `FileRefused` as soon as they expand like a zip bomb."""
     end = header.start + header.size
     # Allow for the decompressor's read-ahead of one chunk, or the first bytes of a file would have an infinite ratio.
-    packed_start = stream.packed_position() - CHUNK_BYTES
+    packed_start = stream.packed_position() - members.CHUNK_BYTES
 
     def read(count: int) -> bytes:
         chunk = stream.read(min(count, end - stream.position))
         if not chunk and stream.position < end:
-            raise ArchiveStopped(f"the archive is {CUT}")
+            raise members.ArchiveStopped(f"the archive is {CUT}")
         stream.spend(len(chunk))
-        if not may_unpack(stream.packed_position() - packed_start, stream.position - header.start):
-            raise FileRefused(ZIP_BOMB_REASON)
+        if not members.may_unpack(stream.packed_position() - packed_start, stream.position - header.start):
+            raise members.FileRefused(members.ZIP_BOMB_REASON)
         return chunk
 
-    return read_limited(read)
+    return members.read_limited(read)
 
 
 def _check_end(stream: _UncompressedTar | _CompressedTar) -> None:
     """Raise `ArchiveStopped` if anything but zeros follows the end marker."""
-    while rest := stream.read(CHUNK_BYTES):
+    while rest := stream.read(members.CHUNK_BYTES):
         if rest.strip(b"\0"):
-            raise ArchiveStopped("data after the end of the archive was not read")
+            raise members.ArchiveStopped("data after the end of the archive was not read")

@@ -16,26 +16,10 @@ from collections.abc import Iterator
 from typing import BinaryIO
 from zipfile import ZIP_DEFLATED, ZIP_STORED, BadZipFile, ZipFile, ZipInfo
 
-from supportable.evidence.archives.members import (
-    BEGINNING_BYTES,
-    FILE_BYTES_MAX,
-    MIB,
-    ZIP_BOMB_REASON,
-    FileRefused,
-    LoadedFile,
-    OverLimit,
-    Quota,
-    describe_oversized,
-    may_unpack,
-    name_member,
-    read_limited,
-    reading_order,
-    refuse_nested_archive,
-    size_text,
-)
+from supportable.evidence.archives import members
 from supportable.evidence.readers.reader import UnopenedFile
 
-CONTENTS_BYTES_MAX = 8 * MIB
+CONTENTS_BYTES_MAX = 8 * members.MIB
 _ENCRYPTED = 0x1
 FAULTS = (
     BadZipFile, zlib.error, struct.error, EOFError, OSError, NotImplementedError, RuntimeError, ValueError, ArithmeticError, LookupError,
@@ -55,17 +39,17 @@ class CountingFile:
         # `ZipFile` reads the last 64 KiB without passing a size.
         data = self._file.read(self._limit + 1 if size < 0 else min(size, self._limit + 1))
         if len(data) > self._limit:
-            raise OverLimit(f"its table of contents is over {size_text(self._limit)}")
+            raise members.OverLimit(f"its table of contents is over {members.size_text(self._limit)}")
         self.count += len(data)
         return data
 
 
-def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile | UnopenedFile]:
+def zip_members(file: BinaryIO, name: str, quota: members.Quota) -> Iterator[members.LoadedFile | UnopenedFile]:
     """Yield the members of a zip archive. Malformed content never raises an exception."""
     counting_file = CountingFile(file)
     try:
         archive = ZipFile(counting_file)
-    except FileRefused as refusal:
+    except members.FileRefused as refusal:
         yield UnopenedFile(name, str(refusal))
         return
     except FAULTS:
@@ -74,19 +58,19 @@ def zip_members(file: BinaryIO, name: str, quota: Quota) -> Iterator[LoadedFile 
     seen_names: set[str] = set()
     with archive:
         # `filename` is cut at a NUL byte; `orig_filename` is the name as stored.
-        for info in sorted(archive.infolist(), key=lambda info: reading_order(*info.orig_filename.replace("\\", "/").split("/"))):
+        for info in sorted(archive.infolist(), key=lambda info: members.reading_order(*info.orig_filename.replace("\\", "/").split("/"))):
             if info.orig_filename.endswith(("/", "\\")) and info.file_size == 0:
                 continue
-            member_name, _ = name_member(name, info.orig_filename, backslash_separates=True)
+            member_name, _ = members.name_member(name, info.orig_filename, backslash_separates=True)
             if not quota.is_covered(member_name) and quota.admits(info.orig_filename):
                 yield _read_member(archive, info, name, counting_file, quota, seen_names)
 
 
 def _read_member(
-    archive: ZipFile, info: ZipInfo, name: str, counting_file: CountingFile, quota: Quota, seen_names: set[str]
-) -> LoadedFile | UnopenedFile:
+    archive: ZipFile, info: ZipInfo, name: str, counting_file: CountingFile, quota: members.Quota, seen_names: set[str]
+) -> members.LoadedFile | UnopenedFile:
     """Read one member of the archive `name`, and add its name to `seen_names`."""
-    member_name, reason = name_member(name, info.orig_filename, backslash_separates=True)
+    member_name, reason = members.name_member(name, info.orig_filename, backslash_separates=True)
     if not reason and member_name in seen_names:
         reason = "its name appears twice in the archive, and only the first entry was read"
     reason = reason or _find_refusal(info)
@@ -94,17 +78,17 @@ def _read_member(
     if reason:
         return UnopenedFile(member_name, reason, has_content=stat.S_IFMT(info.external_attr >> 16) in (0, stat.S_IFREG))
     try:
-        if info.file_size > FILE_BYTES_MAX:
-            quota.spend(BEGINNING_BYTES)
+        if info.file_size > members.FILE_BYTES_MAX:
+            quota.spend(members.BEGINNING_BYTES)
             with archive.open(info) as member:
-                return describe_oversized(member_name, info.file_size, member.read(BEGINNING_BYTES))
+                return members.describe_oversized(member_name, info.file_size, member.read(members.BEGINNING_BYTES))
         data = _read_data(archive, info, counting_file, quota)
-    except FileRefused as refusal:
+    except members.FileRefused as refusal:
         return UnopenedFile(member_name, str(refusal))
     except FAULTS:
         return UnopenedFile(member_name, "damaged: the contents do not match the archive's header", damaged_archive=name)
-    reason = refuse_nested_archive(data)
-    return UnopenedFile(member_name, reason) if reason else LoadedFile(member_name, data)
+    reason = members.refuse_nested_archive(data)
+    return UnopenedFile(member_name, reason) if reason else members.LoadedFile(member_name, data)
 
 
 def _find_refusal(info: ZipInfo) -> str | None:
@@ -126,7 +110,7 @@ def why_unreadable(info: ZipInfo) -> str | None:
     return None
 
 
-def _read_data(archive: ZipFile, info: ZipInfo, counting_file: CountingFile, quota: Quota) -> bytes:
+def _read_data(archive: ZipFile, info: ZipInfo, counting_file: CountingFile, quota: members.Quota) -> bytes:
     """Return a member's bytes. Raise `FileRefused` as soon as they expand like a zip bomb, measured by the packed bytes really read."""
     counting_file.count = 0
     unpacked_size = 0
@@ -137,11 +121,11 @@ def _read_data(archive: ZipFile, info: ZipInfo, counting_file: CountingFile, quo
             chunk = member.read(size)
             unpacked_size += len(chunk)
             quota.spend(len(chunk))
-            if not may_unpack(counting_file.count, unpacked_size):
-                raise FileRefused(ZIP_BOMB_REASON)
+            if not members.may_unpack(counting_file.count, unpacked_size):
+                raise members.FileRefused(members.ZIP_BOMB_REASON)
             return chunk
 
-        data = read_limited(read)
+        data = members.read_limited(read)
     if len(data) != info.file_size:
         raise BadZipFile
     return data

@@ -13,16 +13,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 
-from supportable.evidence.names import name_of
-from supportable.evidence.names.applications import (
-    DESIGN_FIELDS,
-    PROGRAM_FIELDS,
-    can_run_beside,
-    name_application,
-    order_application,
-    read_application,
-    read_undated_product,
-)
+from supportable.evidence.names import applications, name_of
 from supportable.evidence.names.written import OTHER, Facts
 from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment, deployment_of, values_of
@@ -35,8 +26,8 @@ from supportable.facts.updating import derive_again
 
 def read_program(program: Program) -> Facts:
     """Return the facts that a program would have as the main application; none if no pack knows it."""
-    facts = read_application(program.full_name) or read_undated_product(program.full_name)
-    return facts if can_run_beside(facts) else {}
+    facts = applications.read_application(program.full_name) or applications.read_undated_product(program.full_name)
+    return facts if applications.can_run_beside(facts) else {}
 
 
 def with_likeliest_main(deployment: Deployment) -> Deployment:
@@ -47,13 +38,13 @@ def with_likeliest_main(deployment: Deployment) -> Deployment:
     if not candidates or deployment.nodes_by_release():
         return deployment
     design = _read_design(deployment)
-    likeliest = min(candidates, key=lambda program: order_application(read_program(program), design))
+    likeliest = min(candidates, key=lambda program: applications.order_application(read_program(program), design))
     if WORKLOAD_PRODUCT not in deployment.facts and WORKLOAD_RELEASE not in deployment.facts:
         return make_main(deployment, likeliest)
     current = _read_main(deployment)
     if WORKLOAD_PRODUCT not in current or WORKLOAD_RELEASE not in current:
         return deployment
-    is_likelier = order_application(read_program(likeliest), design) < order_application(current, design)
+    is_likelier = applications.order_application(read_program(likeliest), design) < applications.order_application(current, design)
     return make_main(deployment, likeliest) if is_likelier else deployment
 
 
@@ -92,7 +83,7 @@ def can_be_main(program: Program, deployment: Deployment) -> bool:
 
 def is_main(program: Program, deployment: Deployment) -> bool:
     """Return whether a program only names the main application once more."""
-    facts = {field: value for field, value in read_program(program).items() if field in PROGRAM_FIELDS}
+    facts = {field: value for field, value in read_program(program).items() if field in applications.PROGRAM_FIELDS}
     return bool(facts) and facts.items() <= deployment.values.items()
 
 
@@ -111,7 +102,7 @@ def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployme
         former_programs = []
     programs = (*deployment.programs, *former_programs)
     design = _read_design(deployment)
-    details = [field for field in (WORKLOAD_PRODUCT, *PROGRAM_FIELDS, *list_details(WORKLOAD_PRODUCT)) if field not in design]
+    details = [field for field in (WORKLOAD_PRODUCT, *applications.PROGRAM_FIELDS, *list_details(WORKLOAD_PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.
     phrases = [
         phrase for phrase in deployment.parsed_phrases if dict(phrase.values).keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE))
@@ -128,11 +119,11 @@ def _list_main_as_programs(deployment: Deployment) -> list[Program]:
         for node, view in zip(deployment.nodes, deployment.member_views(), strict=True):
             if WORKLOAD_RELEASE in view:
                 source = _find_source(deployment_of("", {**deployment.facts, **node.facts}))
-                programs.append(Program(name_application(view), source, node=node.name))
+                programs.append(Program(applications.name_application(view), source, node=node.name))
         return programs
     main = _read_main(deployment)
     if WORKLOAD_RELEASE in main:
-        return [Program(name_application(main), _find_source(deployment))]
+        return [Program(applications.name_application(main), _find_source(deployment))]
     if main.get(WORKLOAD_PRODUCT, OTHER) in (OTHER, ABSENT):
         return [Program(phrase.typed, phrase.source, version=str(main.get(VERSION, ""))) for phrase in list_names_of_other(deployment)]
     return [Program(name_of(WORKLOAD_PRODUCT, main[WORKLOAD_PRODUCT]), _find_source(deployment))]
@@ -144,13 +135,13 @@ def _find_source(deployment: Deployment) -> Source:
 
 
 def _read_main(deployment: Deployment) -> Facts:
-    return {field: deployment.values[field] for field in PROGRAM_FIELDS if field in deployment.values}
+    return {field: deployment.values[field] for field in applications.PROGRAM_FIELDS if field in deployment.values}
 
 
 def _read_design(deployment: Deployment) -> dict[str, str]:
     """Return the topology and the cluster software, unless that was only inferred from the application."""
     is_inferred = any(phrase.implied and CLUSTER_SOFTWARE in dict(phrase.values) for phrase in deployment.parsed_phrases)
-    design = {field: str(deployment.values[field]) for field in DESIGN_FIELDS if isinstance(deployment.values.get(field), str)}
+    design = {field: str(deployment.values[field]) for field in applications.DESIGN_FIELDS if isinstance(deployment.values.get(field), str)}
     if is_inferred:
         design.pop(CLUSTER_SOFTWARE, None)
     return design

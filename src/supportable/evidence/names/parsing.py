@@ -18,19 +18,13 @@ Nothing is guessed. The steps, in order:
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 
+from supportable.evidence.names import sentences
 from supportable.evidence.names.atoms import Atom, atoms, squash_name
 from supportable.evidence.names.index import NameIndex, Sense, name_index
 from supportable.evidence.names.meanings import find_meanings, is_enterprise_of_application, list_subjects, read_suffix
 from supportable.evidence.names.pieces import Ambiguity, AtomText, NameMention, Piece
 from supportable.evidence.names.secondary import drop_secondary_names, is_desktop
 from supportable.evidence.names.segmenter import Segmenter
-from supportable.evidence.names.sentences import (
-    directly_follows_system,
-    is_adjective,
-    is_build_in_prose,
-    is_edition_of_application,
-    names_an_edition,
-)
 from supportable.evidence.names.single_values import single_value
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_PRODUCT
@@ -142,10 +136,10 @@ def _read_atoms(
     for position, piece in enumerate(pieces):
         # `first` and `last` count atoms; `start` and `end` count characters.
         start, end = text_atoms[piece.first].start, text_atoms[piece.last - 1].end
-        is_edition = bool(prose) and names_an_edition(piece, text, start, end)
+        is_edition = bool(prose) and sentences.names_an_edition(piece, text, start, end)
         subject = subjects[position]
         # In `SQL Server 2019 on Windows Server 2022 Developer Edition`, the edition is not that of Windows.
-        if is_edition and is_edition_of_application(piece, subject, text[:start], mentions, questions):
+        if is_edition and sentences.is_edition_of_application(piece, subject, text[:start], mentions, questions):
             subject = "workload"
         meanings = find_meanings(piece, subject, names, mentions, text_atoms)
 
@@ -156,12 +150,12 @@ def _read_atoms(
                 mentions.append(NameMention(start, end, suffix))
                 continue
         elif is_edition:
-            if is_enterprise_of_application(piece, mentions) and directly_follows_system(start, mentions[-1]):
+            if is_enterprise_of_application(piece, mentions) and sentences.directly_follows_system(start, mentions[-1]):
                 # `Windows Server 2022 Enterprise` is written as one name, but that release has no such edition.
                 meanings = ()
-        elif is_adjective(meanings, text, start, end):
+        elif sentences.is_adjective(meanings, text, start, end):
             continue  # `our web shop` is not about the Web edition.
-        elif piece.kind == "build" and not is_build_in_prose(piece, pieces[:position], text_atoms):
+        elif piece.kind == "build" and not sentences.is_build_in_prose(piece, pieces[:position], text_atoms):
             meanings = ()  # `3.2024` is a date.
 
         if len(meanings) == 1:

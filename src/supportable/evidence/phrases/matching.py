@@ -25,20 +25,7 @@ from supportable.evidence.names.parsing import ParsedText
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import HYPERVISOR
 from supportable.facts.fields import FIELDS, family_of
-from supportable.language.templates import (
-    ANY_SLOT,
-    ANY_WORDS,
-    BESIDE,
-    CHOICE,
-    EXACT,
-    GAP,
-    NAMES,
-    NOT_BEFORE,
-    WORD,
-    Part,
-    Template,
-    first_words,
-)
+from supportable.language import templates
 from supportable.language.tokens import COMMA, STOP, Token
 from supportable.language.words import word_list
 
@@ -101,7 +88,7 @@ class TokenText:
             if span := self.span(start, end):
                 self.names.append(TokenName(*span, meanings, implied))
         self.name_at = {place: name for name in self.names for place in range(name.first, name.last)}
-        self._matches_by_template: dict[Template, list[Match]] = {}
+        self._matches_by_template: dict[templates.Template, list[Match]] = {}
         self._steps = 0  # The parts tried since the current start token.
 
     def span(self, start: int, end: int) -> tuple[int, int] | None:
@@ -141,7 +128,7 @@ class TokenText:
                 values.add(place)
         return values.union(self._towns, (name.first for name in self.names))
 
-    def matches(self, template: Template) -> list[Match]:
+    def matches(self, template: templates.Template) -> list[Match]:
         """For each start token, return the match that consumes the most tokens, and among those the shortest."""
         matches = self._matches_by_template.get(template)
         if matches is None:
@@ -149,7 +136,7 @@ class TokenText:
             self._matches_by_template[template] = matches
         return matches
 
-    def _find(self, template: Template) -> list[Match]:
+    def _find(self, template: templates.Template) -> list[Match]:
         matches = []
         for place in self._list_starts(template):
             self._steps = 0
@@ -159,28 +146,30 @@ class TokenText:
                 matches.append(best)
         return matches
 
-    def _has_words_for(self, template: Template) -> bool:
+    def _has_words_for(self, template: templates.Template) -> bool:
         """Return whether the text has the words that a template needs, in any order. Most templates end here."""
         for kind, content in template:
-            if kind in (WORD, EXACT):
-                if content not in (self.stems if kind == WORD else self._words):
+            if kind in (templates.WORD, templates.EXACT):
+                if content not in (self.stems if kind == templates.WORD else self._words):
                     return False
-            elif kind in (CHOICE, BESIDE) and not any(map(self._has_words_for, content if kind == CHOICE else (content,))):
+            elif kind in (templates.CHOICE, templates.BESIDE) and not any(
+                map(self._has_words_for, content if kind == templates.CHOICE else (content,))
+            ):
                 return False
         return True
 
-    def _list_starts(self, template: Template) -> Sequence[int]:
-        possible_first_words = first_words(template)
+    def _list_starts(self, template: templates.Template) -> Sequence[int]:
+        possible_first_words = templates.first_words(template)
         if possible_first_words is None:
             return range(len(self.tokens))
-        slots = self._slot_starts if ANY_SLOT in possible_first_words else ()
+        slots = self._slot_starts if templates.ANY_SLOT in possible_first_words else ()
         starts = []
         for place, token in enumerate(self.tokens):
             if token.stem in possible_first_words or token.text in possible_first_words or place in slots:
                 starts.append(place)
         return starts
 
-    def _match_sequence(self, template: Template, index: int, match: Match) -> Iterator[Match]:
+    def _match_sequence(self, template: templates.Template, index: int, match: Match) -> Iterator[Match]:
         self._steps += 1
         if index == len(template):
             yield match
@@ -188,21 +177,21 @@ class TokenText:
             for longer in self._match_part(template[index], match):
                 yield from self._match_sequence(template, index + 1, longer)
 
-    def _match_part(self, part: Part, match: Match) -> Iterator[Match]:
+    def _match_part(self, part: templates.Part, match: Match) -> Iterator[Match]:
         place, (kind, content) = match.last, part
-        if kind in (WORD, EXACT):
+        if kind in (templates.WORD, templates.EXACT):
             if place >= len(self.tokens):
                 return
-            word = self.tokens[place].text if kind == EXACT else self.tokens[place].stem
+            word = self.tokens[place].text if kind == templates.EXACT else self.tokens[place].stem
             if word == content:
                 yield Match(match.first, place + 1, (*match.taken, place), match.slots)
         elif isinstance(content, str):
-            yield from self._match_gap(content, match) if kind == GAP else self._match_slot(content, match)
-        elif kind == CHOICE:
+            yield from self._match_gap(content, match) if kind == templates.GAP else self._match_slot(content, match)
+        elif kind == templates.CHOICE:
             yield from (longer for option in content for longer in self._match_sequence(option, 0, match))
-        elif kind == BESIDE:
+        elif kind == templates.BESIDE:
             yield from (longer._replace(taken=match.taken) for longer in self._match_sequence(content, 0, match))
-        elif kind == NOT_BEFORE and next(self._match_sequence(content, 0, match), None) is None:
+        elif kind == templates.NOT_BEFORE and next(self._match_sequence(content, 0, match), None) is None:
             yield match
 
     def _match_gap(self, kind: str, match: Match) -> Iterator[Match]:
@@ -214,7 +203,7 @@ class TokenText:
                 return
             name, word = self.name_at.get(place), self.tokens[place].text
             is_small_word = word in small_words or word == COMMA
-            may_skip_word = kind == ANY_WORDS or (kind != NAMES and is_small_word)
+            may_skip_word = kind == templates.ANY_WORDS or (kind != templates.NAMES and is_small_word)
             if name is None and not may_skip_word:
                 return
             # A template may continue inside a name: `group` of `availability group`.

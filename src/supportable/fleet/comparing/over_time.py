@@ -22,6 +22,7 @@ from supportable.answer.answer import Answer
 from supportable.errors import UsageError, unknown_word
 from supportable.facts.contracts import CONTRACTS
 from supportable.facts.deployment import derive
+from supportable.fleet import results
 from supportable.fleet.comparing.answers_compared import compare_answers, compare_systems
 from supportable.fleet.comparing.changes import COMBINATIONS
 from supportable.fleet.comparing.forecast_findings import with_findings
@@ -37,16 +38,6 @@ from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposing import load_or_propose_mapping
 from supportable.fleet.judging import FleetQuestion, Progress, make_answer_collector
-from supportable.fleet.results import (
-    AttributedChange,
-    ChangeDate,
-    ClauseReason,
-    DiffSide,
-    FleetDiff,
-    FleetForecast,
-    IssuerDiff,
-    IssuerForecast,
-)
 from supportable.fleet.support_levels import issuers_of_fleets
 from supportable.formatting.levels import LEVELS
 from supportable.policy.engine.clauses import Pack, PackSelector
@@ -61,7 +52,7 @@ PacksByIssuer = dict[str, list[Pack]]
 """Packs by issuer, not filtered by date."""
 
 
-def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, cache: Path | None = None) -> FleetForecast:
+def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, cache: Path | None = None) -> results.FleetForecast:
     """Evaluate an inventory for each date from `question.as_of` to `until` on which a document, clause or table row starts or ends."""
     if until < question.as_of:
         raise UsageError(f"the forecast ends on {until}, which is before {question.as_of}", hint="choose a later date")
@@ -79,11 +70,11 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
         observers: list[BatchObserver] = [end_counter] if collector is None else [end_counter, collector]
         patterns = collect_patterns(tables, rows_in_effect(fleet, question.as_of), on_progress, observers)
         forecasts = tuple(_forecast_levels(issuer, tables[issuer], days[issuer], patterns[issuer]) for issuer in issuers)
-        reasons: list[ClauseReason] = []
+        reasons: list[results.ClauseReason] = []
         for forecast in forecasts:
             for change_date in forecast.turns:
                 reasons += (*change_date.falls_because, *change_date.others_because)
-        return FleetForecast(
+        return results.FleetForecast(
             where=question.inventory,
             report=fleet.report(),
             issuers=with_findings(forecasts, issuers, rows_in_effect(MappedFleet(inventory, mapping), question.as_of), question.known),
@@ -105,7 +96,7 @@ def _group_by_issuer(packs: Sequence[Pack]) -> PacksByIssuer:
     return by_issuer
 
 
-def _clause_texts(packs: Iterable[Iterable[Pack]], reasons: Iterable[ClauseReason]) -> dict[str, str]:
+def _clause_texts(packs: Iterable[Iterable[Pack]], reasons: Iterable[results.ClauseReason]) -> dict[str, str]:
     clause_ids = {reason.clause for reason in reasons}
     texts: dict[str, str] = {}
     for pack in chain.from_iterable(packs):
@@ -129,13 +120,13 @@ def _packs_on(selectors: Sequence[PackSelector], day: str, known: str) -> list[P
     return [pack.on(as_of=day, known=known) for pack in selectors]
 
 
-def _forecast_levels(issuer: str, moment_tables: MomentTables, days: Sequence[str], table: Any) -> IssuerForecast:
+def _forecast_levels(issuer: str, moment_tables: MomentTables, days: Sequence[str], table: Any) -> results.IssuerForecast:
     """Return the counts by level on the first day, and on each later one that changes a level. `table` has the patterns, or is `None`."""
     from supportable.fleet.engines.changes import ResponsibleClauses, side_of
     from supportable.fleet.engines.snapshots import masks_from
 
     if table is None:
-        return IssuerForecast(issuer, ((days[0], dict.fromkeys(LEVELS, 0)),), ())
+        return results.IssuerForecast(issuer, ((days[0], dict.fromkeys(LEVELS, 0)),), ())
     masks = masks_from(table, moment_tables.tables.words)
     counts, keys = table.column("count").to_numpy(), table.column("key")
     responsible = ResponsibleClauses(moment_tables)
@@ -150,9 +141,9 @@ def _forecast_levels(issuer: str, moment_tables: MomentTables, days: Sequence[st
         reasons_by_kind = dict(level_changes.reasons_by_kind)
         falls = reasons_by_kind.pop("falls", ())
         others = rank_reasons(chain.from_iterable(reasons_by_kind.values()))
-        change_dates.append(ChangeDate(day=day, moves=moves, falls_because=falls, others_because=others))
+        change_dates.append(results.ChangeDate(day=day, moves=moves, falls_because=falls, others_because=others))
         steps.append((day, count_levels(after.states, counts)))
-    return IssuerForecast(issuer, tuple(steps), tuple(change_dates))
+    return results.IssuerForecast(issuer, tuple(steps), tuple(change_dates))
 
 
 def _choose_packs(all_packs: Sequence[Pack], references: Sequence[str], documents: Sequence[str]) -> tuple[tuple[Pack, ...], str]:
@@ -173,7 +164,7 @@ ROWS_COMPARED = 1_000_000
 
 def diff_fleets(
     before: FleetQuestion, after: FleetQuestion, named_before: Sequence[str], named_after: Sequence[str], on_progress: Progress
-) -> FleetDiff:
+) -> results.FleetDiff:
     """Evaluate both sides, and return the changes with the responsible clauses and the share of each cause.
 
     The named packs (`PACK@REVISION`) replace the built-in ones on their side.
@@ -199,13 +190,13 @@ def diff_fleets(
         pairs, reports = _pair_patterns_of_two(issuer_tables, before, after, on_progress, observers)
 
     differences = tuple(_compare_levels(issuer, issuer_tables[issuer], pairs.get(issuer)) for issuer in issuers)
-    reasons: list[ClauseReason] = []
+    reasons: list[results.ClauseReason] = []
     for difference in differences:
         reasons += chain.from_iterable(difference.because.values())
     texts_by_clause = _clause_texts((packs_before, packs_after), reasons)
-    earlier = DiffSide(before.inventory, packs=description_before, as_of=before.as_of, known=before.known)
-    later = DiffSide(after.inventory, packs=description_after, as_of=after.as_of, known=after.known)
-    result = FleetDiff(before=earlier, after=later, issuers=differences, reports=reports, says=texts_by_clause)
+    earlier = results.DiffSide(before.inventory, packs=description_before, as_of=before.as_of, known=before.known)
+    later = results.DiffSide(after.inventory, packs=description_after, as_of=after.as_of, known=after.known)
+    result = results.FleetDiff(before=earlier, after=later, issuers=differences, reports=reports, says=texts_by_clause)
     return _with_answers(result, *observers, on_progress)
 
 
@@ -214,7 +205,7 @@ def _answer_collector(side: FleetQuestion, chosen_packs: Sequence[Pack]) -> Answ
     return AnswerCollector(packs, side.as_of, keys_max=ROWS_COMPARED, different_max=side.different_max)
 
 
-def _with_answers(result: FleetDiff, before: AnswerCollector, after: AnswerCollector, on_progress: Progress) -> FleetDiff:
+def _with_answers(result: results.FleetDiff, before: AnswerCollector, after: AnswerCollector, on_progress: Progress) -> results.FleetDiff:
     """Add how the answers changed, unless a side has too many."""
     earlier, later = before.by_key(on_progress), after.by_key(on_progress)
     if earlier is None or later is None:
@@ -237,7 +228,7 @@ def _with_answers(result: FleetDiff, before: AnswerCollector, after: AnswerColle
     )
 
 
-def _count_groups(side: DiffSide, answers: Mapping[str, Answer]) -> DiffSide:
+def _count_groups(side: results.DiffSide, answers: Mapping[str, Answer]) -> results.DiffSide:
     undated = sum(answer.certainty.is_unknown_only_for_software for answer in answers.values())
     return side._replace(urgency=Counter(answer.group for answer in answers.values()), unknown_only_for_software=undated)
 
@@ -280,13 +271,13 @@ def _pair_patterns_of_two(
         return {issuer: pair_patterns(connection, issuer_tables[issuer], paths) for issuer, paths in tables.items()}, tuple(reports)
 
 
-def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> IssuerDiff:
+def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> results.IssuerDiff:
     """Return how one issuer's levels changed, and why. `table` has the patterns, whose columns begin with `b` (before) or `a` (after)."""
 
     from supportable.fleet.engines.changes import ResponsibleClauses, side_of
 
     if table is None or not table.num_rows:
-        return IssuerDiff(issuer=issuer, before=dict.fromkeys(LEVELS, 0), after=dict.fromkeys(LEVELS, 0), changes=(), because={})
+        return results.IssuerDiff(issuer=issuer, before=dict.fromkeys(LEVELS, 0), after=dict.fromkeys(LEVELS, 0), changes=(), because={})
     counts, keys = table.column("count").to_numpy(), table.column("key")
     inventories = [masks_of_side(table, side, moment_tables) for side in ("b", "a")]
     sides = {}
@@ -298,8 +289,8 @@ def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> Iss
     level_changes = find_level_changes(ResponsibleClauses(moment_tables), first, last, counts, keys)
     # A line for each pattern, and a column for each combination.
     states = numpy.stack([sides[combination].states for combination in COMBINATIONS], axis=1)
-    changes = [AttributedChange(move, add_shares(states[rows], counts[rows])) for move, rows in level_changes.moves]
-    return IssuerDiff(
+    changes = [results.AttributedChange(move, add_shares(states[rows], counts[rows])) for move, rows in level_changes.moves]
+    return results.IssuerDiff(
         issuer=issuer,
         before=count_levels(first.states, counts),
         after=count_levels(last.states, counts),
@@ -308,7 +299,7 @@ def _compare_levels(issuer: str, moment_tables: MomentTables, table: Any) -> Iss
     )
 
 
-def render_forecast(result: FleetForecast, form: str, width: int, full: bool = False) -> str:
+def render_forecast(result: results.FleetForecast, form: str, width: int, full: bool = False) -> str:
     """Return a forecast as text, JSON, HTML or iCalendar."""
     if form == "text":
         from supportable.fleet.reports import forecast_text
@@ -329,7 +320,7 @@ def render_forecast(result: FleetForecast, form: str, width: int, full: bool = F
     raise unknown_word(form, ("text", "json", "html", "ics"), "format")
 
 
-def render_diff(result: FleetDiff, form: str, width: int, full: bool = False, *, colour: bool = False) -> str:
+def render_diff(result: results.FleetDiff, form: str, width: int, full: bool = False, *, colour: bool = False) -> str:
     """Return a comparison as text, JSON or HTML."""
     if form == "text":
         from supportable.fleet.reports import diff_text

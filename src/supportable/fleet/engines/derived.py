@@ -20,18 +20,9 @@ import pyarrow as pa
 import pyarrow.compute as pc
 from numpy.typing import NDArray
 
+from supportable.facts import derived
 from supportable.facts.builds import NODE_BUILD, PREVIEW, VERSION, BuildLookup, build_numbers
 from supportable.facts.conditions import Is, Present
-from supportable.facts.derived import (
-    CLASHES,
-    IS_HOST,
-    DerivationRule,
-    NameLength,
-    Quotient,
-    derivation_rules,
-    list_signs_of_layers,
-    to_fixed_point,
-)
 from supportable.facts.field_names import NODE_LEVEL_FIELDS, NODES, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, UNSPECIFIC_UPGRADES, list_differing_layers, value_for_layers
 from supportable.facts.scopes import fits
@@ -46,8 +37,8 @@ _UPGRADED = [field for fields in FIELDS_OF_LAYER.values() for field in fields]
 
 def input_columns() -> set[str]:
     """Return the columns from which facts can be derived."""
-    fields = {field for rule in derivation_rules() for field, _ in rule.when} | {
-        IS_HOST.field,
+    fields = {field for rule in derived.derivation_rules() for field, _ in rule.when} | {
+        derived.IS_HOST.field,
         *NODE_LEVEL_FIELDS,
         *NODE_LEVEL_FIELDS.values(),
     }
@@ -99,20 +90,20 @@ def _rebuild_batch(batch: Any, rows: FactBatch) -> Any:
 
 def _dispute_clashes(nodes: FactColumns) -> None:
     """Make facts unknown that contradict each other, such as "not virtual" and a hypervisor, unless the node is a hypervisor's host."""
-    for clash, other in CLASHES:
+    for clash, other in derived.CLASHES:
         if nodes.has(clash.field) and nodes.has(other.field):
             both = nodes.test(clash.field, clash) & nodes.test(other.field, other)
-            nodes.dispute((clash.field, other.field), both & ~nodes.test(IS_HOST.field, IS_HOST))
+            nodes.dispute((clash.field, other.field), both & ~nodes.test(derived.IS_HOST.field, derived.IS_HOST))
 
 
 def _apply_rules(rows: FactBatch) -> None:
-    tested_fields = {field for rule in derivation_rules() for field, _ in rule.when}
+    tested_fields = {field for rule in derived.derivation_rules() for field, _ in rule.when}
     present_fields = set()
     for field in tested_fields:
         columns = rows.of(field)
         if columns is not None and columns.has(field):
             present_fields.add(field)
-    to_fixed_point(lambda rule: _apply_rule(rule, rows), present_fields)
+    derived.to_fixed_point(lambda rule: _apply_rule(rule, rows), present_fields)
 
 
 def _name_upgraded_layers(rows: FactBatch) -> None:
@@ -127,7 +118,7 @@ def _name_upgraded_layers(rows: FactBatch) -> None:
     layers: list[list[object]] = []
     for values, count in zip(deployment_values, node_counts, strict=True):
         layers.append([*list_differing_layers(values, list(islice(node_values, count)))])
-    for rule in list_signs_of_layers():
+    for rule in derived.list_signs_of_layers():
         matching_rows = reduce(
             np.logical_and, [rows.some(field, test) for field, test in rule.when if field != ROLLING_UPGRADE], names_no_layer
         )
@@ -160,7 +151,7 @@ def _add_agreed_levels(rows: FactBatch) -> bool:
     return has_added
 
 
-def _apply_rule(rule: DerivationRule, rows: FactBatch) -> bool:
+def _apply_rule(rule: derived.DerivationRule, rows: FactBatch) -> bool:
     """Apply a rule to all rows that meet its conditions."""
     target = rows.of(rule.field)
     if target is None:
@@ -186,7 +177,9 @@ def _apply_rule(rule: DerivationRule, rows: FactBatch) -> bool:
     return target.add(rule.field, value, selected)
 
 
-def _add_name_length(rule: DerivationRule, name_length: NameLength, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_name_length(
+    rule: derived.DerivationRule, name_length: derived.NameLength, rows: FactBatch, selected_rows: NDArray[np.bool_]
+) -> bool:
     """Give each selected row the length of the name in `name_length.field`, if that is above the rule's limit."""
     # The column must exist even if no row gets a value.
     has_added = rows.deployments.add(rule.field, 0, np.zeros_like(selected_rows))
@@ -200,7 +193,7 @@ def _add_name_length(rule: DerivationRule, name_length: NameLength, rows: FactBa
     return has_added
 
 
-def _add_quotient(rule: DerivationRule, fields: Quotient, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_quotient(rule: derived.DerivationRule, fields: derived.Quotient, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
     """Give each selected row the quotient of its two numbers, if they have one."""
     unknown = pa.nulls(rows.deployments.rows, pa.int64())
     mask = pa.array(selected_rows)
@@ -210,7 +203,7 @@ def _add_quotient(rule: DerivationRule, fields: Quotient, rows: FactBatch, selec
     return rows.deployments.add(rule.field, column, as_flags(column.is_valid()))
 
 
-def _add_value_of_build(rule: DerivationRule, lookup: BuildLookup, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_value_of_build(rule: derived.DerivationRule, lookup: BuildLookup, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
     """Give each selected row the value, such as the service pack, that a table of builds has for the row's oldest build.
 
     Builds are visited oldest first, and a row is settled by the first that it has. A node's build does not count if the application's

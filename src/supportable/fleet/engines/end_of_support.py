@@ -29,18 +29,7 @@ from supportable.fleet.answers_counted import DeploymentGroup, merge_groups
 from supportable.fleet.engines.program_ends import End, ProgramEnds
 from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.rows.normal_form import (
-    DOUBTS,
-    KEY,
-    LABEL_SUFFIX,
-    absent_column,
-    columns_read,
-    complete_column,
-    deployment_of_row,
-    deployment_with_doubts,
-    fields_bought,
-    marks_of_release_sets,
-)
+from supportable.fleet.rows import normal_form
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.life_cycle_rules import life_cycle_parts
 from supportable.report.system_rows import ROWS_MAX
@@ -53,7 +42,7 @@ class EndOfSupportCounter:
         self._packs = [pack for pack in life_cycle_parts(packs) if pack.skipped is None]
         self._as_of, self._known = as_of, known
         definitions = [pack.pack for pack in self._packs]
-        fields = sorted({*columns_read(definitions)[0], *fields_bought(definitions)} & FIELDS.keys())
+        fields = sorted({*normal_form.columns_read(definitions)[0], *normal_form.fields_bought(definitions)} & FIELDS.keys())
         self._node_fields = [name for name in fields if FIELDS[name].listing == NODES]
         self._deployment_fields = [name for name in fields if FIELDS[name].listing is None]
         self._cached_ends: dict[str, list[End]] = {}
@@ -99,11 +88,11 @@ class EndOfSupportCounter:
 
     def take(self, batch: Any) -> None:
 
-        label = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), None)
+        label = next((name for name in batch.schema.names if name.endswith(normal_form.LABEL_SUFFIX)), None)
         for end_date, rows in self.rows_by_end(batch).items():
             self._counts[end_date] += len(rows)
             keys = self._keys.setdefault(end_date, [])
-            keys += batch.column(KEY).take(rows[: ROWS_MAX - len(keys)]).to_pylist()
+            keys += batch.column(normal_form.KEY).take(rows[: ROWS_MAX - len(keys)]).to_pylist()
             if label is not None:
                 groups = pc.value_counts(batch.column(label).take(rows)).to_pylist()
                 self._groups.setdefault(end_date, Counter()).update(
@@ -155,7 +144,7 @@ class EndOfSupportCounter:
 
         is_batch = hasattr(table, "schema")
         schema = table.schema if is_batch else table.type
-        wanted = [name for field in fields for name in (field, absent_column(field))]
+        wanted = [name for field in fields for name in (field, normal_form.absent_column(field))]
         names = [name for name in wanted if schema.get_field_index(name) >= 0]
         if not names or not rows:
             return
@@ -197,24 +186,24 @@ class EndOfSupportCounter:
         """Return the ends of the releases that the facts of one node, or of one application, name."""
         cache_key = repr(sorted((name, value) for name, value in facts.items() if value is not None))
         if cache_key not in self._cached_ends:
-            deployment = deployment_of_row(_row_with_only_node(facts)) if is_of_node else _as_application(facts)
+            deployment = normal_form.deployment_of_row(_row_with_only_node(facts)) if is_of_node else _as_application(facts)
             self._cached_ends[cache_key] = self._ends_of(deployment)
         return self._cached_ends[cache_key]
 
     def _ends_of_release_sets(self, batch: Any) -> Iterator[tuple[End, Any]]:
         """Yield the ends of the cells that can mean several operating systems, with their row indices. Their marks are in `|doubts`."""
 
-        if DOUBTS not in batch.schema.names or batch.column(DOUBTS).null_count == batch.num_rows:
+        if normal_form.DOUBTS not in batch.schema.names or batch.column(normal_form.DOUBTS).null_count == batch.num_rows:
             return
-        codes, first_rows = distinct_rows([batch.column(DOUBTS)], batch.num_rows)
+        codes, first_rows = distinct_rows([batch.column(normal_form.DOUBTS)], batch.num_rows)
         codes_by_mark: dict[str, list[int]] = {}
-        for code, doubts in enumerate(batch.column(DOUBTS).take(first_rows).to_pylist()):
-            for mark in marks_of_release_sets(doubts or ""):
+        for code, doubts in enumerate(batch.column(normal_form.DOUBTS).take(first_rows).to_pylist()):
+            for mark in normal_form.marks_of_release_sets(doubts or ""):
                 codes_by_mark.setdefault(mark, []).append(code)
         for mark, indices in codes_by_mark.items():
             if mark not in self._cached_ends:
-                row = {**_row_with_only_node({}), DOUBTS: mark}
-                self._cached_ends[mark] = self._ends_of(deployment_with_doubts(row))
+                row = {**_row_with_only_node({}), normal_form.DOUBTS: mark}
+                self._cached_ends[mark] = self._ends_of(normal_form.deployment_with_doubts(row))
             for end_date in self._cached_ends[mark]:
                 yield end_date, numpy.flatnonzero(numpy.isin(codes, indices))
 
@@ -225,7 +214,7 @@ class EndOfSupportCounter:
 
 def _row_with_only_node(facts: dict[str, Any]) -> dict[str, Any]:
     # Life-cycle rules for an operating system need a known product, because a product can have its own life cycle.
-    return {KEY: "", "workload.product": "other", NODES: [{"name": "", **facts}], complete_column(NODES): True}
+    return {normal_form.KEY: "", "workload.product": "other", NODES: [{"name": "", **facts}], normal_form.complete_column(NODES): True}
 
 
 def _has_own_version(nodes: Any) -> Any:
@@ -240,7 +229,7 @@ def _has_own_version(nodes: Any) -> Any:
 
 def _as_application(facts: dict[str, Any]) -> Deployment:
     """Return the application that these facts describe, in the version of their node if they have one."""
-    deployment = deployment_of_row({KEY: "", **facts, NODES: [facts]})
+    deployment = normal_form.deployment_of_row({normal_form.KEY: "", **facts, NODES: [facts]})
     node_facts = find_own_facts(deployment.nodes[0])
     if not node_facts:
         return deployment.without_listing(NODES)

@@ -22,18 +22,8 @@ import pyarrow as pa
 from numpy.typing import NDArray
 
 from supportable.fleet.comparing.snapshots import join
+from supportable.fleet.engines import snapshots
 from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, DecidingFacts, UndecidedPatterns, describe_deciding_facts, item_names
-from supportable.fleet.engines.snapshots import (
-    STATES,
-    MomentTables,
-    RowCounter,
-    compile_moments,
-    level_range_at,
-    list_clause_ids,
-    mask_columns,
-    masks_from,
-    states_of,
-)
 from supportable.fleet.engines.tables import ClauseMasks, TableRunner
 from supportable.fleet.rows.normal_form import KEY
 from supportable.policy.engine.compile import Compiled
@@ -49,10 +39,10 @@ LEVELS_SCHEMA = pa.schema(
 _LEVEL_WORDS = pa.array(["unsupported", "limited", "full"], _TEXT)
 _COUNTED_MASKS = ("surely", "failed", "unknown", "harmless")
 Engine = Callable[[Any], ClauseMasks]
-EngineMaker = Callable[[MomentTables], Engine]
+EngineMaker = Callable[[snapshots.MomentTables], Engine]
 
 
-def make_table_engine(moment_tables: MomentTables) -> Engine:
+def make_table_engine(moment_tables: snapshots.MomentTables) -> Engine:
     """Return the engine of class codes and lookup tables."""
     return TableRunner(moment_tables.tables).masks
 
@@ -80,7 +70,7 @@ class IssuerJudge:
         packs: Sequence[Compiled],
         groups: Sequence[str] = (),
         engine: EngineMaker = make_table_engine,
-        moment_tables: MomentTables | None = None,
+        moment_tables: snapshots.MomentTables | None = None,
         searching: bool = True,
     ) -> None:
         """`groups` are columns by whose values the rows are also counted. Undecided rows are stored only if `searching` is set.
@@ -89,23 +79,23 @@ class IssuerJudge:
         """
         self.searching = searching
         self.issuer = issuer
-        self.moment_tables = moment_tables or compile_moments(join(issuer, [[pack.pack for pack in packs]]))
+        self.moment_tables = moment_tables or snapshots.compile_moments(join(issuer, [[pack.pack for pack in packs]]))
         self.pack = self.moment_tables.joined.pack
         self.engine = engine(self.moment_tables)
         self.undecided = UndecidedPatterns(packs, self.moment_tables, engine)
         self.groups = tuple(groups)
-        self.masks = RowCounter([f"{name}|{word}" for name in _COUNTED_MASKS for word in range(self.moment_tables.tables.words)])
-        self.levels = {name: RowCounter(["group", "state"]) for name in groups}
+        self.masks = snapshots.RowCounter([f"{name}|{word}" for name in _COUNTED_MASKS for word in range(self.moment_tables.tables.words)])
+        self.levels = {name: snapshots.RowCounter(["group", "state"]) for name in groups}
 
     def judge_batch(self, batch: Any, rows_wanted: bool = True, counts_wanted: bool = True) -> Any:
         """Judge one batch; return its rows for `with_deciding_facts`, or `None` where only the counts are wanted."""
         masks = self.engine(batch)
         moment = self.moment_tables.moments[0]
-        levels = level_range_at(moment, masks)
-        states = states_of(levels)
+        levels = snapshots.level_range_at(moment, masks)
+        states = snapshots.states_of(levels)
         keys = batch.column(KEY).cast(_TEXT)
         if counts_wanted:
-            self.masks.add(mask_columns(masks, _COUNTED_MASKS), keys)
+            self.masks.add(snapshots.mask_columns(masks, _COUNTED_MASKS), keys)
             for name in self.groups:
                 texts = batch.column(name).cast(_TEXT) if name in batch.schema.names else pa.nulls(batch.num_rows, _TEXT)
                 self.levels[name].add({"group": texts, "state": states}, keys)
@@ -125,8 +115,8 @@ class IssuerJudge:
                 "level": name_levels(decided),
                 "worst": name_levels(np.where(levels.covered, levels.worst, -1)),
                 "best": name_levels(np.where(levels.covered, levels.best, -1)),
-                "failed": list_clause_ids(self.moment_tables, moment, masks.failed),
-                "unknown": list_clause_ids(self.moment_tables, moment, masks.unknown),
+                "failed": snapshots.list_clause_ids(self.moment_tables, moment, masks.failed),
+                "unknown": snapshots.list_clause_ids(self.moment_tables, moment, masks.unknown),
                 "pattern": patterns,
                 **(self._item_name_columns(batch, patterns >= 0) if self.searching else {}),
             }
@@ -169,17 +159,17 @@ class IssuerJudge:
         states: Counter[int] = Counter()
         table = self.masks.table()
         if table is not None:
-            masks = masks_from(table, self.moment_tables.tables.words)
+            masks = snapshots.masks_from(table, self.moment_tables.tables.words)
             counts = table.column("count").to_numpy()
-            pattern_states = states_of(level_range_at(self.moment_tables.moments[0], masks))
-            states.update({state: int(counts[pattern_states == state].sum()) for state in range(len(STATES))})
+            pattern_states = snapshots.states_of(snapshots.level_range_at(self.moment_tables.moments[0], masks))
+            states.update({state: int(counts[pattern_states == state].sum()) for state in range(len(snapshots.STATES))})
             for counter, words in ((failed, masks.failed), (unknown, masks.unknown)):
                 counter.update(clause_counts(self.moment_tables, words, counts))
         groups = {name: _by_group(level.table()) for name, level in self.levels.items()}
         return IssuerCounts(states=states, failed=failed, unknown=unknown, deciding_alone=Counter(), searched=0, groups=groups)
 
 
-def clause_counts(moment_tables: MomentTables, mask: NDArray[np.uint64], counts: NDArray[np.int64]) -> dict[str, int]:
+def clause_counts(moment_tables: snapshots.MomentTables, mask: NDArray[np.uint64], counts: NDArray[np.int64]) -> dict[str, int]:
     """Count the rows in which a mask includes each clause; each pattern represents `counts` rows."""
     bits = np.unpackbits(np.ascontiguousarray(mask.T).view(np.uint8), axis=1, bitorder="little")[:, : len(moment_tables.tables.order)]
     sums = counts @ bits.astype(np.int64)

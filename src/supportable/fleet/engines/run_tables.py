@@ -19,18 +19,8 @@ from numpy.typing import NDArray
 
 from supportable.errors import EngineError
 from supportable.facts.fields import FIELDS
+from supportable.fleet.engines import lookup_steps
 from supportable.fleet.engines.codes import ClassCoder, Codes, ValueNumberer, mask_true, mask_valid
-from supportable.fleet.engines.lookup_steps import (
-    DeploymentCodes,
-    FieldCodes,
-    ItemTestCodes,
-    JoinCodes,
-    LookupLayer,
-    OddCodes,
-    SameCodes,
-    SizeCodes,
-    TableCodes,
-)
 from supportable.fleet.rows.normal_form import absent_column, complete_column
 
 BLOCK_ROWS = 16_384
@@ -40,7 +30,7 @@ Words = NDArray[np.uint64]
 class ItemLayer(NamedTuple):
     """The tables for the items of one listing; `if_empty` holds the words of a listing that is complete and empty."""
 
-    layer: LookupLayer
+    layer: lookup_steps.LookupLayer
     if_empty: Words
 
 
@@ -84,23 +74,23 @@ class BatchRun:
         self._items: dict[str, ListingItems] = {}
         self._bits_by_listing: dict[str, tuple[NDArray[np.uint8], NDArray[np.uint8]]] = {}
 
-    def words(self, layer: LookupLayer) -> Words:
+    def words(self, layer: lookup_steps.LookupLayer) -> Words:
         """Return the words of the layer of whole deployments."""
         for step in layer.steps:
             match step:
-                case FieldCodes(field):
+                case lookup_steps.FieldCodes(field):
                     step_codes = self._encode_field(field, self.columns, self.rows)
-                case SizeCodes(listing, bounds):
+                case lookup_steps.SizeCodes(listing, bounds):
                     items = self.items(listing)
                     bounds_reached = np.searchsorted(np.array(bounds), items.counts, "right").astype(np.uint8)
                     step_codes = bounds_reached * np.uint8(2) + items.complete
-                case OddCodes(listing):
+                case lookup_steps.OddCodes(listing):
                     items = self.items(listing)
                     # 2 (true) if odd, 0 (false) if even, and 1 (unknown) if the list is incomplete.
                     step_codes = np.where(items.complete, items.counts % 2 * 2, 1).astype(np.uint8)
-                case SameCodes(field):
+                case lookup_steps.SameCodes(field):
                     step_codes = self._truth_of_same(field)
-                case ItemTestCodes(listing, slot):
+                case lookup_steps.ItemTestCodes(listing, slot):
                     step_codes = self._truth_of_slot(listing, slot)
                 case _:
                     step_codes = _run_step(step, self.codes, self.rows)
@@ -145,9 +135,9 @@ class BatchRun:
         item_codes: list[Codes] = []
         for step in layer.steps:
             match step:
-                case FieldCodes(field):
+                case lookup_steps.FieldCodes(field):
                     item_codes.append(self._encode_field(field, items.columns, item_count))
-                case DeploymentCodes(above):
+                case lookup_steps.DeploymentCodes(above):
                     # A condition on nodes may also read a field of the deployment. Each node gets its deployment's code.
                     item_codes.append(np.repeat(self.codes[above], items.counts))
                 case _:
@@ -218,11 +208,11 @@ def unpack_items(columns: Mapping[str, Any], rows: int, listing: str) -> Listing
 def _run_step(step: Any, codes: list[Codes], rows: int) -> Codes:
     """Run a step that reads only the codes of earlier steps."""
     match step:
-        case TableCodes((), _, table):  # A constant: without inputs, the table has one entry.
+        case lookup_steps.TableCodes((), _, table):  # A constant: without inputs, the table has one entry.
             return np.repeat(table, rows)
-        case TableCodes(inputs, strides, table):
+        case lookup_steps.TableCodes(inputs, strides, table):
             return table.take(_table_indices(inputs, strides, codes, slice(None), len(table)), mode="clip")
-        case JoinCodes(inputs, least):
+        case lookup_steps.JoinCodes(inputs, least):
             joined = codes[inputs[0]]
             for source in inputs[1:]:
                 joined = np.minimum(joined, codes[source]) if least else np.maximum(joined, codes[source])
@@ -243,7 +233,7 @@ def _table_indices(inputs: tuple[int, ...], strides: tuple[int, ...], codes: lis
     return indices.astype(np.intp)
 
 
-def _look_up_words(layer: LookupLayer, codes: list[Codes], rows: int) -> Words:
+def _look_up_words(layer: lookup_steps.LookupLayer, codes: list[Codes], rows: int) -> Words:
     """Return the conjunction of all groups' table entries, in blocks small enough to stay in the CPU cache."""
     row_words = np.empty((rows, 2 * layer.words), np.uint64)
     row_words[:] = layer.constant

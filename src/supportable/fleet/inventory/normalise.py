@@ -25,26 +25,12 @@ from supportable.fleet.inventory.mapping.cell_values import IS_HOST
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.proposal.profiles import likely_release_column
 from supportable.fleet.inventory.report import InventoryTally, list_hidden_cells
+from supportable.fleet.inventory.rows import unread_parts
 from supportable.fleet.inventory.rows.grouping import batches_of_deployments, batches_of_nodes
 from supportable.fleet.inventory.rows.lost_rows import locate_cells, name_lost_rows
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
-from supportable.fleet.inventory.rows.unread_parts import (
-    describe_exact_columns,
-    describe_hidden_sheets,
-    list_unread_lists,
-    list_unread_sheets,
-)
 from supportable.fleet.left_out import list_missing_pages
-from supportable.fleet.rows.normal_form import (
-    INVENTORY,
-    KEY,
-    absent_column,
-    complete_column,
-    disputed_mark,
-    list_programs,
-    list_unread_systems,
-    program_mark,
-)
+from supportable.fleet.rows import normal_form
 from supportable.formatting.words import joined, shortened
 
 _LINES_SHOWN = 5
@@ -69,7 +55,7 @@ class MappedFleet(MappedRows):
         if self.tally.without_release == self.tally.deployments > 0:
             self.tally.likely_column = likely_release_column(self.inventory)
         else:
-            self.tally.unread_parts += describe_exact_columns(self.inventory, self.tally.not_mapped)
+            self.tally.unread_parts += unread_parts.describe_exact_columns(self.inventory, self.tally.not_mapped)
         if (self.tally.malformed or self.tally.unusable) and self.tally.deployments:
             yield from self._count_lost_rows()
 
@@ -80,10 +66,10 @@ class MappedFleet(MappedRows):
         """
         tally, pages = self.tally, self.inventory.pages
         missing = list(list_missing_pages(pages))
-        others = [*list_unread_sheets(tally.sheets_read), *list_unread_lists(pages)]
+        others = [*unread_parts.list_unread_sheets(tally.sheets_read), *unread_parts.list_unread_lists(pages)]
         user_chose_sheet = self.inventory.names_sheet or (self.mapping.sheet and not self.mapping.is_proposed)
         tally.left_out = missing if user_chose_sheet else [*missing, *others]
-        tally.unread_parts = [*describe_hidden_sheets(tally.sheets_read), *(part.text for part in others if user_chose_sheet)]
+        tally.unread_parts = [*unread_parts.describe_hidden_sheets(tally.sheets_read), *(part.text for part in others if user_chose_sheet)]
 
     def _count_lost_rows(self) -> Iterator[Any]:
         """Yield a system without facts for each row that could not be used, so that no total looks better for it."""
@@ -93,12 +79,12 @@ class MappedFleet(MappedRows):
         shown = joined(shortened(keys, _LINES_SHOWN))
         sentence = f"Counted as Unknown: {shown}, which could not be used. Check the names, delimiters and quotes there."
         self.tally.unread_parts.insert(0, sentence)
-        blank: dict[str, object] = {absent_column(field): False for field in self.builder.may_be_absent}
-        blank |= {complete_column(listing): False for listing in self.mapping.listings}
+        blank: dict[str, object] = {normal_form.absent_column(field): False for field in self.builder.may_be_absent}
+        blank |= {normal_form.complete_column(listing): False for listing in self.mapping.listings}
         if self.mapping.owner:
             blank[self.mapping.label_columns[0]] = self.mapping.owner
         for start in range(0, len(keys), BATCH_ROWS):
-            yield pyarrow.RecordBatch.from_pylist([blank | {KEY: key} for key in keys[start : start + BATCH_ROWS]], self.schema)
+            yield pyarrow.RecordBatch.from_pylist([blank | {normal_form.KEY: key} for key in keys[start : start + BATCH_ROWS]], self.schema)
 
 
 def _count_without_release(batch: Any, tally: InventoryTally) -> int:
@@ -109,7 +95,7 @@ def _count_without_release(batch: Any, tally: InventoryTally) -> int:
     if "nodes" in batch.schema.names:
         nodes = batch.column("nodes")
         items, parents = nodes.flatten(), pc.list_parent_indices(nodes)
-        for name in (OS_RELEASE, NODE_WORKLOAD_RELEASE, absent_column(OS_RELEASE), IS_HOST):
+        for name in (OS_RELEASE, NODE_WORKLOAD_RELEASE, normal_form.absent_column(OS_RELEASE), IS_HOST):
             if items.type.get_field_index(name) < 0:
                 continue
             # The first two hold releases, and the others are true or false.
@@ -117,7 +103,7 @@ def _count_without_release(batch: Any, tally: InventoryTally) -> int:
             has_release[parents.filter(is_known).to_numpy()] = True
     if not tally.marks_by_key:
         return int((~has_release).sum())
-    keys = batch.column(KEY).filter(~has_release).to_pylist()
+    keys = batch.column(normal_form.KEY).filter(~has_release).to_pylist()
     systems_by_marks = Counter(tally.marks_by_key.get(key, ()) for key in keys)
     return sum(systems for marks, systems in systems_by_marks.items() if not _has_release_in_doubts(marks, tally))
 
@@ -127,10 +113,10 @@ def _has_release_in_doubts(marks: Collection[str], tally: InventoryTally) -> boo
 
     `marks` are its entries in the `|doubts` column, which may hold several operating systems or programs.
     """
-    disputed = disputed_mark(OS_RELEASE, "")
+    disputed = normal_form.disputed_mark(OS_RELEASE, "")
     has_several_systems = any(mark in tally.release_sets or mark.startswith(disputed) for mark in marks)
-    programs = [program for program in list_programs(" ".join(marks)) if program.presence is not Presence.MENTIONED]
-    programs += [Program(name, INVENTORY) for name in list_unread_systems(" ".join(marks)) if is_appliance(name)]
+    programs = [program for program in normal_form.list_programs(" ".join(marks)) if program.presence is not Presence.MENTIONED]
+    programs += [Program(name, normal_form.INVENTORY) for name in normal_form.list_unread_systems(" ".join(marks)) if is_appliance(name)]
     return has_several_systems or any(has_dates(program) or read_release_name(program.name) for program in programs)
 
 
@@ -147,9 +133,9 @@ def _doubt_foreign_roles(batch: Any, tally: InventoryTally) -> None:
     if items.type.get_field_index(OS_RELEASE) < 0:
         return
     systems = items.field(OS_RELEASE)
-    keys = batch.column(KEY).take(pc.list_parent_indices(nodes))
+    keys = batch.column(normal_form.KEY).take(pc.list_parent_indices(nodes))
     os_releases = systems.drop_null().unique().to_pylist()
     for role, keys_with_role in tally.roles.items():
         without_role = [system for system in os_releases if is_foreign_role(role, [system])]
         on_such_system = keys.filter(is_among(systems, without_role))
-        tally.add_marks([program_mark(role)], keys_with_role.intersection(on_such_system.to_pylist()))
+        tally.add_marks([normal_form.program_mark(role)], keys_with_role.intersection(on_such_system.to_pylist()))

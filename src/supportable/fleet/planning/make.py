@@ -33,6 +33,7 @@ from supportable.fleet.judging import (
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, is_workbook, open_output
 from supportable.fleet.output.workbook import Sheets, open_workbook
+from supportable.fleet.planning import schedule
 from supportable.fleet.planning.configuration_plans import (
     ENDS_EARLY,
     NOT_COVERED_OUTCOME,
@@ -45,15 +46,6 @@ from supportable.fleet.planning.configuration_plans import (
 from supportable.fleet.planning.configurations import FactCodes
 from supportable.fleet.planning.processes import plan_on_all_cores
 from supportable.fleet.planning.results import OUTCOMES, TARGET_STATUSES, FleetPlan, count_outcomes, list_blockers, rank_changes
-from supportable.fleet.planning.schedule import (
-    Configuration,
-    count_scheduled,
-    count_systems_by_text,
-    list_jobs,
-    list_waiting_problems,
-    list_work,
-    without_plan,
-)
 from supportable.fleet.planning.sheets import PlannedSystem, add_plans
 from supportable.fleet.reports.plan_words import describe_row_changes, name_item
 from supportable.fleet.statement import ListedSystem
@@ -126,9 +118,11 @@ def _plan_rows(
 
         plans = _make_plans(planning, grouping, collector, answer_indices, on_progress)
         answers = collector.answers(on_progress) if collector is not None else []
-        configurations = [Configuration(*parts) for parts in zip(plans, grouping.counts, grouping.keys, grouping.groups, strict=True)]
+        configurations = [
+            schedule.Configuration(*parts) for parts in zip(plans, grouping.counts, grouping.keys, grouping.groups, strict=True)
+        ]
         rounds, complete_sets = rank_changes(configurations, planning.model)
-        work = list_work(configurations)
+        work = schedule.list_work(configurations)
 
         if isinstance(writer, Sheets):
             assert collector is not None
@@ -164,7 +158,7 @@ def _plan_rows(
             until=planning.until,
             selected_issuers=request.issuers,
             fields_needed_first=_count_deployments(configurations, lambda plan: plan.fields_needed_first),
-            jobs=list_jobs(configurations),
+            jobs=schedule.list_jobs(configurations),
             work=work,
             without_work=by_outcome[NOTHING_TO_DO],
             without_search={outcome: by_outcome[outcome] for outcome in (ENDS_EARLY, TOO_OLD)},
@@ -173,9 +167,9 @@ def _plan_rows(
             offers=_count_deployments(configurations, lambda plan: plan.offers),
             answers=collector.summarise() if collector is not None else None,
             plans=tuple(plans),
-            waiting=list_waiting_problems(configurations),
-            without_plan=without_plan(configurations),
-            scheduled=count_scheduled(configurations),
+            waiting=schedule.list_waiting_problems(configurations),
+            without_plan=schedule.without_plan(configurations),
+            scheduled=schedule.count_scheduled(configurations),
             checks=_count_deployments(configurations, lambda plan: plan.checks),
             has_own_prices=request.cost is not None,
         )
@@ -207,10 +201,10 @@ def _start_answers(question: FleetQuestion, request: Request, cache: Path | None
 
 
 def _count_deployments(
-    configurations: Sequence[Configuration], texts_of: Callable[[ConfigurationPlan], Iterable[str]]
+    configurations: Sequence[schedule.Configuration], texts_of: Callable[[ConfigurationPlan], Iterable[str]]
 ) -> tuple[tuple[str, int], ...]:
     """Count the deployments whose plan has each text."""
-    return count_systems_by_text((texts_of(configuration.plan), configuration.deployments) for configuration in configurations)
+    return schedule.count_systems_by_text((texts_of(configuration.plan), configuration.deployments) for configuration in configurations)
 
 
 def _group_rows(

@@ -12,14 +12,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from supportable.answer.output.rule_text import painter
 from supportable.answer.output.stack_text import COLOURS
 from supportable.evidence.names import issuer_name
-from supportable.fleet.reports.diff_words import (
-    ChangeRow,
-    describe_gate,
-    introduce_diff,
-    list_remarks,
-    list_rows,
-    shorten_rows,
-)
+from supportable.fleet.reports import diff_words
 from supportable.fleet.reports.text import counted_line, data_quality_lines, reason_lines, wrap_paragraphs
 from supportable.fleet.reports.words import CAUSE_LABELS, change_in_words, describe_kind, round_causes, total_causes
 from supportable.fleet.results import LEVEL_CHANGE_KINDS, FleetDiff, IssuerDiff, Shares
@@ -34,12 +27,12 @@ _CAUSE_WIDTH_MIN = 34
 def render_diff(diff: FleetDiff, width: int = 80, full: bool = False, *, colour: bool = False) -> str:
     """Render the systems that changed. The vendors' levels appear only with `full`, or if there are no answers."""
     has_details = full or diff.changed is None
-    lines = wrap_paragraphs([*_describe_sides(diff, has_details), *introduce_diff(diff)], width)
+    lines = wrap_paragraphs([*_describe_sides(diff, has_details), *diff_words.introduce_diff(diff)], width)
     each = full or len(diff.systems) <= ROWS_MAX
-    rows = list_rows(diff.systems, each=each)
+    rows = diff_words.list_rows(diff.systems, each=each)
     if rows:
-        lines += ["", *_render_table(rows if each else shorten_rows(rows), width, each=each, colour=colour)]
-    closing = list(list_remarks(diff))
+        lines += ["", *_render_table(rows if each else diff_words.shorten_rows(rows), width, each=each, colour=colour)]
+    closing = list(diff_words.list_remarks(diff))
     if not has_details:
         closing.append("Levels by vendor: `--full`." if each else "Every system, and levels by vendor: `--full`.")
     if closing:
@@ -49,7 +42,7 @@ def render_diff(diff: FleetDiff, width: int = 80, full: bool = False, *, colour:
     if not diff.issuers:
         lines += ["", "No policy pack was selected."]
     if diff.fail_on:
-        lines += ["", *wrap_paragraphs(describe_gate(diff), width)]
+        lines += ["", *wrap_paragraphs(diff_words.describe_gate(diff), width)]
     return "\n".join(lines) + "\n"
 
 
@@ -62,7 +55,7 @@ def _describe_sides(diff: FleetDiff, has_details: bool) -> Iterator[str]:
         yield text
 
 
-def _render_table(rows: Sequence[ChangeRow], width: int, *, each: bool, colour: bool) -> Iterator[str]:
+def _render_table(rows: Sequence[diff_words.ChangeRow], width: int, *, each: bool, colour: bool) -> Iterator[str]:
     """Yield the change, the system (or without `each`, their number), the groups and the cause of each row.
 
     The cause stands beside the other columns if there is room, and otherwise below them.

@@ -12,12 +12,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 
 from supportable.evidence.names import issuer_name
-from supportable.fleet.reports.headline import (
-    describe_drop,
-    describe_no_release,
-    drops_without_end_of_support,
-    introduce_forecast,
-)
+from supportable.fleet.reports import headline
 from supportable.fleet.reports.text import closing_lines, counted_line, data_quality_lines, loss_lines, reason_lines
 from supportable.fleet.reports.words import change_in_words, next_drop, turn_words
 from supportable.fleet.results import ChangeDate, FleetForecast, IssuerForecast
@@ -35,18 +30,18 @@ def render_forecast(fleet: FleetForecast, width: int = 80, full: bool = False) -
     if fleet.known != fleet.first:
         dates += f", ignoring documents later than {known}"
     lines = wrap_lines(f"{printable(fleet.where)}: {many(fleet.report.deployments)}, {dates}", width, 0, 2)
-    for sentence in introduce_forecast(fleet):
+    for sentence in headline.introduce_forecast(fleet):
         lines += wrap_lines(printable(sentence), width, 0, 2)
     # If there are answers, the levels by issuer are only details.
     has_summary = bool(fleet.losses) or fleet.answers is not None
-    if fleet.losses or (has_summary and drops_without_end_of_support(fleet)):
+    if fleet.losses or (has_summary and headline.drops_without_end_of_support(fleet)):
         lines += ["", "Upcoming deadlines", *loss_lines(fleet.losses, width)]
-        for issuer, change_date in drops_without_end_of_support(fleet):
+        for issuer, change_date in headline.drops_without_end_of_support(fleet):
             lines += [
-                *wrap_lines(printable(describe_drop(issuer, change_date)), width, 0, 2),
+                *wrap_lines(printable(headline.describe_drop(issuer, change_date)), width, 0, 2),
                 *reason_lines(change_date.falls_because, fleet.says, width),
             ]
-    if full or not (has_summary or describe_no_release(fleet.report)):
+    if full or not (has_summary or headline.describe_no_release(fleet.report)):
         lines += ["", "By vendor, without assumptions"]
         for forecast in fleet.issuers:
             lines += ["", *_describe_vendor(forecast, fleet, width)]

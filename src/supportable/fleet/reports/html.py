@@ -19,6 +19,7 @@ from urllib.parse import urlsplit
 
 from supportable.answer.groups import URGENT, Group, time_left
 from supportable.evidence.names import issuer_name
+from supportable.fleet import results
 from supportable.fleet.advised import split_advice
 from supportable.fleet.engines.answers import LISTED_MAX
 from supportable.fleet.reports import diff_words, summary
@@ -47,16 +48,6 @@ from supportable.fleet.reports.words import (
     total_causes,
     turn_words,
 )
-from supportable.fleet.results import (
-    LEVEL_CHANGE_KINDS,
-    FleetCheck,
-    FleetDiff,
-    FleetForecast,
-    IssuerDiff,
-    IssuerForecast,
-    IssuerSummary,
-    Shares,
-)
 from supportable.fleet.statement import (
     COUNTING_NOTE,
     ListedSystem,
@@ -81,12 +72,12 @@ LISTED_AT_MOST = 200
 _TONES = {"full": "full", "limited": "limited", "unsupported": "unsupported", "undecided": "open"}
 
 
-def _format_causes(shares: Shares) -> list[tuple[str, str]]:
+def _format_causes(shares: results.Shares) -> list[tuple[str, str]]:
     """Return the shares of a change by cause, with a typographic minus sign."""
     return [(name, text.replace("-", "−")) for name, text in round_causes(shares)]
 
 
-def _describe_causes(shares: Shares) -> str:
+def _describe_causes(shares: results.Shares) -> str:
     return "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _format_causes(shares))
 
 
@@ -114,7 +105,7 @@ _STATEMENT_VALUES: Mapping[str, Any] = {
 }
 
 
-def render_check(result: FleetCheck) -> str:
+def render_check(result: results.FleetCheck) -> str:
     """Render `fleet check`: a first page with one chart and three actions, then the systems, problems, owners and data quality."""
     answers, no_release_note = result.answers, describe_no_release(result.report)
     caveats = list(data_caveats(result.report))
@@ -175,7 +166,7 @@ def render_statement(systems: Sequence[ListedSystem], as_of: str, notes: Sequenc
     )
 
 
-def render_forecast(result: FleetForecast) -> str:
+def render_forecast(result: results.FleetForecast) -> str:
     """Render `fleet forecast`: the levels over time, and the dates on which they change."""
     (headline, *beside), notes_with_advice = split_advice(introduce_forecast(result))
     drops = [(describe_drop(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(result)]
@@ -194,7 +185,7 @@ def render_forecast(result: FleetForecast) -> str:
     )
 
 
-def render_diff(result: FleetDiff) -> str:
+def render_diff(result: results.FleetDiff) -> str:
     """Render `fleet diff`: the systems that changed, and then each vendor's levels with the responsible causes and clauses."""
     places = [""] if len(result.reports) == 1 else [result.before.where, result.after.where]
     headline, *beside = diff_words.introduce_diff(result)
@@ -226,13 +217,13 @@ def _bar_of_levels(levels: Mapping[str, int], whole: int | None = None) -> tuple
     return bar(level_counts, sum(count for _, count in level_counts) if whole is None else whole)
 
 
-def _support_period_bar(result: FleetForecast, day: str) -> tuple[BarSegment, ...]:
+def _support_period_bar(result: results.FleetForecast, day: str) -> tuple[BarSegment, ...]:
     """Return the forecast period as a bar that is in support up to `day` and out of support afterwards."""
     first, last, until = (date.fromisoformat(text).toordinal() for text in (result.first, day, result.until))
     return bar((("full", last - first + 1), ("unsupported", until - last)), until - first + 1)
 
 
-def _choose_tone(issuer_summary: IssuerSummary) -> str:
+def _choose_tone(issuer_summary: results.IssuerSummary) -> str:
     """Return the colour class of the most common level."""
     level_counts = by_level(issuer_summary.levels)
     if not level_counts:
@@ -241,32 +232,32 @@ def _choose_tone(issuer_summary: IssuerSummary) -> str:
     return _TONES.get(most_common, "silent")
 
 
-def _levels_shown(issuer_forecast: IssuerForecast) -> list[str]:
+def _levels_shown(issuer_forecast: results.IssuerForecast) -> list[str]:
     """Return the levels that a forecast has at any time."""
     return [level for level, _ in by_level(sum_levels(levels for _, levels in issuer_forecast.steps))]
 
 
-def _levels_compared(issuer_diff: IssuerDiff) -> list[str]:
+def _levels_compared(issuer_diff: results.IssuerDiff) -> list[str]:
     """Return the levels that occur before or after."""
     return [level for level, _ in by_level(sum_levels((issuer_diff.before, issuer_diff.after)))]
 
 
-def _has_negative_share(issuer_diff: IssuerDiff) -> bool:
+def _has_negative_share(issuer_diff: results.IssuerDiff) -> bool:
     return any(part < 0 for change in issuer_diff.changes for part in change.shares)
 
 
-def _larger_total(issuer_diff: IssuerDiff) -> int:
+def _larger_total(issuer_diff: results.IssuerDiff) -> int:
     """Return the larger of the two totals, so that both bars use the same scale."""
     return max(sum(issuer_diff.before.values()), sum(issuer_diff.after.values()))
 
 
-def _bar_of_causes(shares: Shares) -> tuple[BarSegment, ...]:
+def _bar_of_causes(shares: results.Shares) -> tuple[BarSegment, ...]:
     """Return the bar of causes. Negative shares are omitted, and the others fill the bar."""
     parts = [max(Fraction(0), part) for part in shares]
     return bar(zip(CAUSES, parts, strict=True), sum(parts, Fraction(0)))
 
 
-def _clauses_by_kind(issuer_diff: IssuerDiff) -> Sequence[tuple[str, Any]]:
+def _clauses_by_kind(issuer_diff: results.IssuerDiff) -> Sequence[tuple[str, Any]]:
     """Return the clauses responsible for each kind of change, worst first."""
-    kinds = (*LEVEL_CHANGE_KINDS, *(kind for kind in issuer_diff.because if kind not in LEVEL_CHANGE_KINDS))
+    kinds = (*results.LEVEL_CHANGE_KINDS, *(kind for kind in issuer_diff.because if kind not in results.LEVEL_CHANGE_KINDS))
     return [(kind, issuer_diff.because[kind]) for kind in kinds if issuer_diff.because.get(kind)]

@@ -14,30 +14,17 @@ from typing import Any
 
 from supportable.answer.gate import GateResult
 from supportable.answer.groups import Group
+from supportable.fleet import results
 from supportable.fleet.answered import KEYS_MAX, AnswerChange, DeploymentAnswer, EndOfSupport, FleetAnswers, ProblemCount
 from supportable.fleet.comparing.answers_compared import SystemChange
 from supportable.fleet.reports.words import CAUSES, total_causes
-from supportable.fleet.results import (
-    ChangeDate,
-    ClauseReason,
-    DiffSide,
-    FleetCheck,
-    FleetDiff,
-    FleetForecast,
-    IssuerDiff,
-    IssuerForecast,
-    IssuerSummary,
-    LevelChange,
-    Ranked,
-    Shares,
-)
 
 SCHEMA = "supportable/fleet/1"
 FORECAST_SCHEMA = "supportable/fleet-forecast/1"
 DIFF_SCHEMA = "supportable/fleet-diff/1"
 
 
-def render_check(fleet: FleetCheck) -> str:
+def render_check(fleet: results.FleetCheck) -> str:
     """Return the summary of `fleet check` as one JSON document."""
     answers = _answers(fleet.answers) if fleet.answers is not None else None
     issuers = [_issuer_summary(issuer, fleet.says) for issuer in fleet.issuers]
@@ -57,7 +44,7 @@ def render_check(fleet: FleetCheck) -> str:
     )
 
 
-def _issuer_summary(issuer: IssuerSummary, clause_texts: Mapping[str, str]) -> dict[str, Any]:
+def _issuer_summary(issuer: results.IssuerSummary, clause_texts: Mapping[str, str]) -> dict[str, Any]:
     groupings = []
     for name, groups in issuer.groups.items():
         values = [{"value": group.value, "deployments": group.deployments, "levels": dict(group.levels)} for group in groups]
@@ -131,7 +118,7 @@ def _affected_systems(item: ProblemCount | EndOfSupport) -> dict[str, Any]:
     return {"deployments": item.deployments, "keys": list(item.keys[:KEYS_MAX]), "groups": owners}
 
 
-def render_forecast(forecast: FleetForecast) -> str:
+def render_forecast(forecast: results.FleetForecast) -> str:
     """Return the forecast of `fleet forecast` as one JSON document."""
     answers = status_counts_json(forecast.answers) if forecast.answers is not None else None
     issuers = [_issuer_forecast(issuer, forecast.says) for issuer in forecast.issuers]
@@ -151,7 +138,7 @@ def render_forecast(forecast: FleetForecast) -> str:
     )
 
 
-def _issuer_forecast(issuer: IssuerForecast, clause_texts: Mapping[str, str]) -> dict[str, Any]:
+def _issuer_forecast(issuer: results.IssuerForecast, clause_texts: Mapping[str, str]) -> dict[str, Any]:
     return {
         "issuer": issuer.issuer,
         "steps": [{"from": day, "levels": dict(levels)} for day, levels in issuer.steps],
@@ -159,7 +146,7 @@ def _issuer_forecast(issuer: IssuerForecast, clause_texts: Mapping[str, str]) ->
     }
 
 
-def _change_date(change_date: ChangeDate, clause_texts: Mapping[str, str]) -> dict[str, Any]:
+def _change_date(change_date: results.ChangeDate, clause_texts: Mapping[str, str]) -> dict[str, Any]:
     return {
         "day": change_date.day,
         "falling": change_date.falling,
@@ -169,7 +156,7 @@ def _change_date(change_date: ChangeDate, clause_texts: Mapping[str, str]) -> di
     }
 
 
-def render_diff(diff: FleetDiff) -> str:
+def render_diff(diff: results.FleetDiff) -> str:
     """Return the comparison of `fleet diff` as one JSON document."""
     # Both stay `None` if only the vendors' levels were compared.
     changed = None
@@ -195,7 +182,7 @@ def render_diff(diff: FleetDiff) -> str:
     )
 
 
-def _issuer_diff(issuer: IssuerDiff, clause_texts: Mapping[str, str]) -> dict[str, Any]:
+def _issuer_diff(issuer: results.IssuerDiff, clause_texts: Mapping[str, str]) -> dict[str, Any]:
     return {
         "issuer": issuer.issuer,
         "before": dict(issuer.before),
@@ -234,11 +221,11 @@ def dump_document(tree: Mapping[str, Any]) -> str:
     return "".join(characters) + "\n"
 
 
-def _clauses(ranked: Ranked, clause_texts: Mapping[str, str]) -> list[dict[str, Any]]:
+def _clauses(ranked: results.Ranked, clause_texts: Mapping[str, str]) -> list[dict[str, Any]]:
     return [{"clause": clause, "says": clause_texts.get(clause, ""), "deployments": count} for clause, count in ranked]
 
 
-def _reasons(reasons: Iterable[ClauseReason], clause_texts: Mapping[str, str]) -> list[dict[str, Any]]:
+def _reasons(reasons: Iterable[results.ClauseReason], clause_texts: Mapping[str, str]) -> list[dict[str, Any]]:
     return [
         {
             "clause": reason.clause,
@@ -251,16 +238,16 @@ def _reasons(reasons: Iterable[ClauseReason], clause_texts: Mapping[str, str]) -
     ]
 
 
-def _move(move: LevelChange) -> dict[str, Any]:
+def _move(move: results.LevelChange) -> dict[str, Any]:
     return {"kind": move.kind, "before": move.before, "after": move.after, "deployments": move.deployments, "key": move.key}
 
 
-def _side(side: DiffSide) -> dict[str, Any]:
+def _side(side: results.DiffSide) -> dict[str, Any]:
     by_group = None if side.urgency is None else {group.value: side.urgency.get(group, 0) for group in Group}
     return {"inventory": side.where, "packs": side.packs, "as_of": side.as_of, "known": side.known, "by_group": by_group}
 
 
-def _shares(shares: Shares) -> dict[str, dict[str, Any]]:
+def _shares(shares: results.Shares) -> dict[str, dict[str, Any]]:
     """Return how much of a change each cause explains. Shares are exact fractions, because rounded decimals need not add up."""
     parts: Sequence[Fraction] = shares
     return {

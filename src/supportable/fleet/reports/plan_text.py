@@ -6,19 +6,7 @@ from collections.abc import Iterator
 
 from supportable.fleet.answered import life_cycle_warnings
 from supportable.fleet.planning.results import FleetPlan
-from supportable.fleet.reports.plan_words import (
-    CAUTION,
-    EVERY_SYSTEM,
-    describe_effort,
-    describe_omissions,
-    describe_reasons,
-    describe_scope,
-    describe_systems,
-    group_by_due_date,
-    introduce_plan,
-    list_later_sections,
-    relate_to_hosts,
-)
+from supportable.fleet.reports import plan_words
 from supportable.fleet.reports.text import closing_lines
 from supportable.formatting.numbers import many, number
 from supportable.formatting.words import printable, wrap_lines
@@ -31,26 +19,32 @@ _COUNT_WIDTH = 14
 def render(result: FleetPlan, width: int = 80) -> str:
     """Return the report."""
     opening = (
-        describe_scope(result),
-        *introduce_plan(result),
+        plan_words.describe_scope(result),
+        *plan_words.introduce_plan(result),
         *life_cycle_warnings(result.answers, result.as_of),
-        *map(printable, describe_omissions(result)),
+        *map(printable, plan_words.describe_omissions(result)),
     )
     lines = [line for text in opening for line in wrap_lines(text, width, 0, 2)]
-    for title, jobs in group_by_due_date(result.work):
+    for title, jobs in plan_words.group_by_due_date(result.work):
         lines += ["", title]
         for job in jobs[:SHOWN]:
             lines += _wrap_with_count(job.deployments, " ".join(f"{step}." for step in job.steps), width)
-            effort = describe_effort(job) if result.has_own_prices else ""
-            for text in filter(None, (describe_reasons(job), relate_to_hosts(job), effort, describe_systems(job))):
+            effort = plan_words.describe_effort(job) if result.has_own_prices else ""
+            for text in filter(
+                None, (plan_words.describe_reasons(job), plan_words.relate_to_hosts(job), effort, plan_words.describe_systems(job))
+            ):
                 lines += wrap_lines(printable(text), width, _COUNT_WIDTH + 4, _COUNT_WIDTH + 6)
         lines += _mention_the_rest(len(jobs))
-    for title, texts in list_later_sections(result):
+    for title, texts in plan_words.list_later_sections(result):
         lines += ["", title]
         for text, count in texts[:SHOWN]:
             lines += _wrap_with_count(count, text, width)
         lines += _mention_the_rest(len(texts))
-    lines += ["", *wrap_lines(CAUTION, width, 0, 2), *closing_lines(result.report, result.answers, EVERY_SYSTEM, width)]
+    lines += [
+        "",
+        *wrap_lines(plan_words.CAUTION, width, 0, 2),
+        *closing_lines(result.report, result.answers, plan_words.EVERY_SYSTEM, width),
+    ]
     return "\n".join(lines) + "\n"
 
 

@@ -23,17 +23,7 @@ from supportable.fleet.planning.configuration_plans import ENDS_EARLY, NOTHING_T
 from supportable.fleet.planning.impact import Change
 from supportable.fleet.planning.results import OUTCOMES, ChangeReport, FleetPlan
 from supportable.fleet.planning.schedule import Job
-from supportable.fleet.reports.headline import (
-    describe_answers,
-    describe_hosts,
-    describe_missing_releases,
-    describe_no_release,
-    describe_skipped_rows,
-    describe_waiting,
-    name_hosts_and_guests,
-    name_owners,
-    say_to_wait,
-)
+from supportable.fleet.reports import headline
 from supportable.formatting.html import sentence
 from supportable.formatting.levels import target_words
 from supportable.formatting.numbers import many, number
@@ -116,9 +106,9 @@ def _count_outcomes(result: FleetPlan) -> Counter[str]:
 def introduce_plan(result: FleetPlan) -> list[str]:
     """Return the first sentences of a plan, beginning with the fleet's headline."""
     has_findings = result.jobs or result.waiting or result.deployments["no way"]
-    if not has_findings and (no_release_note := describe_no_release(result.report)):
+    if not has_findings and (no_release_note := headline.describe_no_release(result.report)):
         return [printable(no_release_note)]
-    if opening := describe_answers(result.answers, result.report):
+    if opening := headline.describe_answers(result.answers, result.report):
         return [*opening, *describe_task_count(result.work)]
     return [_write_work_headline(result)]
 
@@ -182,8 +172,8 @@ def describe_omissions(result: FleetPlan) -> Iterator[str]:
 
 def describe_missing_data(result: FleetPlan) -> Iterator[str]:
     """Yield sentences about missing releases and skipped rows."""
-    yield from describe_missing_releases(result.report)
-    skipped_note = describe_skipped_rows(result.report)
+    yield from headline.describe_missing_releases(result.report)
+    skipped_note = headline.describe_skipped_rows(result.report)
     if skipped_note is not None:
         yield printable(f"{skipped_note}.")
 
@@ -208,8 +198,8 @@ def describe_reasons(job: Job) -> str:
 def relate_to_hosts(job: Job) -> str:
     """Say for which hosts a job is, or for which it must wait."""
     if job.hosts is not None:
-        return " ".join([*describe_hosts(job.hosts), *describe_waiting(job.hosts)])
-    return " ".join(say_to_wait(job.waiting, job.deployments))
+        return " ".join([*headline.describe_hosts(job.hosts), *headline.describe_waiting(job.hosts)])
+    return " ".join(headline.say_to_wait(job.waiting, job.deployments))
 
 
 def describe_effort(job: Job) -> str:
@@ -222,9 +212,9 @@ def describe_effort(job: Job) -> str:
 def describe_systems(job: Job) -> str:
     """List example clusters of a job, and their owners."""
     if job.hosts is not None and job.hosts.guests:
-        return name_hosts_and_guests(job.hosts, job.groups)
+        return headline.name_hosts_and_guests(job.hosts, job.groups)
     more = [f"{number(job.deployments - len(job.keys))} more"] if job.deployments > len(job.keys) else []
-    owners = name_owners(job.groups, job.deployments)
+    owners = headline.name_owners(job.groups, job.deployments)
     return joined([*job.keys, *more]) + (f" ({owners})" if owners else "")
 
 

@@ -13,14 +13,7 @@ from typing import Any, NamedTuple
 
 from supportable.answer.groups import URGENT, Group
 from supportable.fleet.answered import Action, Actions, FleetAnswers
-from supportable.fleet.reports.headline import (
-    describe_hosts,
-    describe_missing_releases,
-    describe_waiting,
-    name_hosts_and_guests,
-    name_owners,
-    say_to_wait,
-)
+from supportable.fleet.reports import headline
 from supportable.formatting.charts import BarSegment, bar
 from supportable.formatting.numbers import many, number
 from supportable.formatting.words import day_in_words, joined
@@ -92,13 +85,13 @@ def describe_missing_data(report: Any) -> Iterator[str]:
     """Yield a short note on the data that the first page's figures do not include."""
     if report.rows_set_aside:
         yield f"Skipped: {number(report.rows_set_aside)} of {many(report.rows, 'row')} of the inventory."
-    yield from describe_missing_releases(report)
+    yield from headline.describe_missing_releases(report)
 
 
 def describe_reasons(action: Action) -> str:
     """Return why an action is needed, and how it depends on hosts."""
-    of_hosts = [*describe_hosts(action.hosts), *describe_waiting(action.hosts)] if action.hosts else []
-    return " ".join([_list_reasons(action), *of_hosts, *say_to_wait(action.waiting, action.deployments)])
+    of_hosts = [*headline.describe_hosts(action.hosts), *headline.describe_waiting(action.hosts)] if action.hosts else []
+    return " ".join([_list_reasons(action), *of_hosts, *headline.say_to_wait(action.waiting, action.deployments)])
 
 
 def _list_reasons(action: Action) -> str:
@@ -124,12 +117,12 @@ def describe_terms(action: Action) -> Iterator[str]:
     if action.is_retired:
         yield "Retired, according to the inventory"
     if action.hosts is not None and action.hosts.guests:
-        yield name_hosts_and_guests(action.hosts, action.groups)
+        yield headline.name_hosts_and_guests(action.hosts, action.groups)
         return
     names = list_names(action.keys, action.deployments)
     yield f"{names} ({many(action.machines, 'machine')})" if action.machines > action.deployments else names
     if action.groups:
-        yield name_owners(action.groups, action.deployments)
+        yield headline.name_owners(action.groups, action.deployments)
 
 
 def choose_top(actions: Actions) -> list[Action]:

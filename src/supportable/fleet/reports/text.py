@@ -20,18 +20,7 @@ from supportable.evidence.names import issuer_name
 from supportable.evidence.names.single_values import explain_ambiguous_number
 from supportable.fleet.answered import EndOfSupport, FleetAnswers
 from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED, InventoryReport
-from supportable.fleet.reports.headline import (
-    check_headline,
-    data_caveats,
-    describe_affected,
-    describe_answers,
-    describe_end_counts,
-    describe_fixes,
-    describe_next_end,
-    describe_problem,
-    list_headline_caveats,
-    open_points,
-)
+from supportable.fleet.reports import headline
 from supportable.fleet.results import ClauseReason, FleetCheck, IssuerSummary
 from supportable.formatting.levels import LevelCounts, keep_largest, level_words, levels_in_words
 from supportable.formatting.numbers import many, number, share
@@ -47,8 +36,8 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
     """Render the systems by urgency. The details appear only with `full`, or if there are no answers."""
     answers = fleet.answers
     title = f"{fleet.where}: {many(fleet.report.deployments)}, {days_in_words(fleet.as_of, fleet.known)}"
-    opening = describe_answers(answers, fleet.report) or [check_headline(fleet)]
-    lines = wrap_paragraphs([title, *opening, *list_headline_caveats(fleet), *describe_end_counts(answers)], width)
+    opening = headline.describe_answers(answers, fleet.report) or [headline.check_headline(fleet)]
+    lines = wrap_paragraphs([title, *opening, *headline.list_headline_caveats(fleet), *headline.describe_end_counts(answers)], width)
     if answers is not None:
         lines += ["", *render_table(answers.rows, width, colour=colour, full=full)]
     if answers is None or full:
@@ -71,7 +60,7 @@ def _render_closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: 
     for loss in fleet.losses[:1]:
         # A system's row shows only its most urgent date. So name the next end, unless the rows show it for all whom it affects.
         if is_large or sum(row.day == loss.day for row in answers.rows) < loss.deployments:
-            yield from wrap_paragraphs(describe_next_end(fleet), width)
+            yield from wrap_paragraphs(headline.describe_next_end(fleet), width)
     if plan and fleet.actions and fleet.actions.needing:
         yield f"Steps: {printable(plan)}"
     if is_large and answers.in_support:
@@ -90,7 +79,7 @@ def closing_lines(report: InventoryReport, answers: FleetAnswers | None, more: s
 
 def _describe_reading(report: InventoryReport) -> Iterator[str]:
     """Yield what was not understood or only inferred, the count of rows, and the columns that were guessed."""
-    caveats = list(data_caveats(report._replace(assumptions=(), grouping=frozenset(), proposal=())))
+    caveats = list(headline.data_caveats(report._replace(assumptions=(), grouping=frozenset(), proposal=())))
     yield from caveats
     yield from report.assumptions
     if report.disagreements:
@@ -105,15 +94,17 @@ def _describe_reading(report: InventoryReport) -> Iterator[str]:
 
 def _render_details(fleet: FleetCheck, width: int) -> Iterator[str]:
     """Yield every problem, open point and date, the results by vendor, and the quality of the data."""
-    yield from wrap_paragraphs([*describe_next_end(fleet), *data_caveats(fleet.report)], width)
+    yield from wrap_paragraphs([*headline.describe_next_end(fleet), *headline.data_caveats(fleet.report)], width)
     problems = fleet.answers.problems if fleet.answers else fleet.ended
     if problems:
         yield from ("", "Problems")
     for problem in problems:
-        yield from counted_line(problem.deployments, printable(f"{describe_problem(problem)} Affects {describe_affected(problem)}."), width)
-        for fix in describe_fixes(problem, shown=len(problem.fixes)):
+        yield from counted_line(
+            problem.deployments, printable(f"{headline.describe_problem(problem)} Affects {headline.describe_affected(problem)}."), width
+        )
+        for fix in headline.describe_fixes(problem, shown=len(problem.fixes)):
             yield from wrap_lines(printable(fix), width, COUNT_WIDTH + 4, COUNT_WIDTH + 6)
-    sections = open_points(fleet.answers) if fleet.answers else []
+    sections = headline.open_points(fleet.answers) if fleet.answers else []
     for title, points in sections:
         yield from ("", title)
         for text, count in points:
@@ -131,7 +122,7 @@ def _render_details(fleet: FleetCheck, width: int) -> Iterator[str]:
 def loss_lines(losses: Iterable[EndOfSupport], width: int) -> Iterator[str]:
     """Yield each end of support with the systems that it affects."""
     for loss in losses:
-        text = f"{day_in_words(loss.day)}: {loss.text}. Affects {describe_affected(loss)}."
+        text = f"{day_in_words(loss.day)}: {loss.text}. Affects {headline.describe_affected(loss)}."
         yield from counted_line(loss.deployments, printable(text), width)
 
 

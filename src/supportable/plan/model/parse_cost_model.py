@@ -12,15 +12,8 @@ from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, check_keys, date_of, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.plan.model.cost_model import CHECK_WORK, PRICE_KEYS, UNUSUAL_WORK, CompatibilityRule, CostModel, FieldMove, Price, WorkKind
+from supportable.policy.parsing import parse_moves
 from supportable.policy.parsing.parse_entries import is_field
-from supportable.policy.parsing.parse_moves import (
-    MOVE_KEYS,
-    parse_field_list,
-    parse_move,
-    parse_rule_condition,
-    parse_true_or_false,
-    parse_value_list,
-)
 from supportable.policy.tables.moves import resets_itself
 
 _TOP_KEYS = ("model", "weights", "work", "fields", "given", "first", "usual", "released", "rules")
@@ -59,7 +52,7 @@ def parse_overrides(tree: YamlNode, base: CostModel, problems: Problems) -> Cost
     kept_rules = [rule for rule in base.rules if rule.id not in new_ids]
     weights_node = tree.get("weights")
     weights = base.weights if weights_node is None else _parse_price(weights_node, problems)
-    identity_fields = base.identity_fields if tree.get("first") is None else parse_field_list(tree, "first", problems)
+    identity_fields = base.identity_fields if tree.get("first") is None else parse_moves.parse_field_list(tree, "first", problems)
     return CostModel(
         work=work,
         moves=moves,
@@ -117,7 +110,9 @@ def _parse_usual_values(tree: YamlMapping, problems: Problems) -> dict[str, tupl
     usual = {}
     for key, node in _section_entries(tree, "usual", problems):
         if is_field(key.text, key.place, problems):
-            usual[key.text] = parse_value_list(key.text, _with_identifiers(node, key.text), f"`usual` for `{key.text}`", problems)
+            usual[key.text] = parse_moves.parse_value_list(
+                key.text, _with_identifiers(node, key.text), f"`usual` for `{key.text}`", problems
+            )
     return usual
 
 
@@ -133,8 +128,8 @@ def _parse_rules(tree: YamlMapping, problems: Problems) -> list[CompatibilityRul
         if if_node is None or then_node is None:
             problems.add("`if` or `then` is missing", node.place, "write conditions as in a pack")
             continue
-        applies = parse_rule_condition(key.text, _with_identifiers(if_node), problems)
-        requires = parse_rule_condition(key.text, _with_identifiers(then_node), problems)
+        applies = parse_moves.parse_rule_condition(key.text, _with_identifiers(if_node), problems)
+        requires = parse_moves.parse_rule_condition(key.text, _with_identifiers(then_node), problems)
         before = ""
         before_node = node.get("before")
         if before_node is not None:
@@ -160,7 +155,7 @@ def _parse_work(tree: YamlMapping, problems: Problems) -> dict[str, WorkKind]:
             says=says.text if says else "",
             price=_parse_price(price_table, problems),
             further=_parse_price(further, problems) if further is not None else Price(),
-            takes_node_out=parse_true_or_false(
+            takes_node_out=parse_moves.parse_true_or_false(
                 node, "takes_node_out", "write `takes_node_out: true` if the work takes a node offline", problems
             ),
         )
@@ -190,9 +185,9 @@ def _parse_field_move(key: YamlScalar, node: YamlNode, work: dict[str, WorkKind]
     if not isinstance(node, YamlMapping):
         problems.add(f"the entry for `{key.text}` must be a mapping", node.place, "write `{work: ...}`")
         return None
-    check_keys(node, MOVE_KEYS, problems)
+    check_keys(node, parse_moves.MOVE_KEYS, problems)
     pairs = [(name, _with_identifiers(value, key.text) if name.text == "to" else value) for name, value in node.pairs]
-    return parse_move(key, node._replace(pairs=pairs), work, problems)
+    return parse_moves.parse_move(key, node._replace(pairs=pairs), work, problems)
 
 
 def _section_entries(tree: YamlMapping, key: str, problems: Problems) -> list[tuple[YamlScalar, YamlNode]]:

@@ -20,15 +20,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.formatting.levels import target_words
 from supportable.formatting.words import and_more, counted, day_in_words, printable
 from supportable.plan.model.cost_model import CostModel, Price
-from supportable.plan.output.words import (
-    describe_choices,
-    describe_expected_values,
-    describe_plan_value,
-    fill_in_title,
-    item_names,
-    list_real_names,
-    of_items,
-)
+from supportable.plan.output import words
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.obstacles import FEATURE_STAYS, BlockedRequirement, Obstacle
 from supportable.plan.search.search_space import YOU, Requirement
@@ -298,7 +290,7 @@ def _describe_step(step: PlanStep, number: int) -> StepLines:
 
 
 def _describe_title(step: PlanStep) -> str:
-    suffix = of_items(step.items)
+    suffix = words.of_items(step.items)
     if step.field in LISTINGS:
         return f"Check whether the list of {step.field} is complete"
     if step.kind in (StepKind.CHECK, StepKind.FIRST):
@@ -306,11 +298,11 @@ def _describe_title(step: PlanStep) -> str:
     value = step.values[0]
     is_unchanged = all(isinstance(fact, Known) and fact.value == value for _, fact in step.old)
     if step.kind is StepKind.CHOOSE and is_unchanged:
-        return f"Keep {step.field}{suffix} at {describe_plan_value(value)}"
+        return f"Keep {step.field}{suffix} at {words.describe_plan_value(value)}"
     if step.kind is StepKind.CHOOSE or not step.does:
-        return f"Set {step.field}{suffix} to {describe_plan_value(value)}"
-    on_items = f" ({item_names(step.items)})" if list_real_names(step.items) else ""
-    return fill_in_title(step.does, step.field, value) + on_items
+        return f"Set {step.field}{suffix} to {words.describe_plan_value(value)}"
+    on_items = f" ({words.item_names(step.items)})" if words.list_real_names(step.items) else ""
+    return words.fill_in_title(step.does, step.field, value) + on_items
 
 
 def _describe_current_values(step: PlanStep) -> Iterable[str]:
@@ -320,7 +312,7 @@ def _describe_current_values(step: PlanStep) -> Iterable[str]:
     for value, facts in grouped.items():
         subject = step.field
         if len(grouped) > 1:
-            subject += of_items([owner for owner, _ in facts if owner is not None])
+            subject += words.of_items([owner for owner, _ in facts if owner is not None])
         places = list(dict.fromkeys(str(source) for _, fact in facts for source in fact.sources))
         first_places = ", ".join(map(printable, places[:3]))
         where = f" ({first_places}{and_more(places, 3, 'location')})" if places else ""
@@ -332,7 +324,7 @@ def _describe_expectation(step: PlanStep) -> str:
         return _unmet_by_issuer(step)
     if step.kind is not StepKind.CHECK or step.field in LISTINGS:
         return ""
-    return f"the plan assumes: {describe_expected_values(step)}" + (", which is unusual" if step.unusual else "")
+    return f"the plan assumes: {words.describe_expected_values(step)}" + (", which is unusual" if step.unusual else "")
 
 
 def _unmet_by_issuer(step: PlanStep) -> str:
@@ -351,10 +343,10 @@ def _describe_blocking(blocked: BlockedRequirement, *, with_facts: bool) -> Bloc
 
 def _describe_obstacle(obstacle: Obstacle) -> str:
     value = "unknown" if isinstance(obstacle.fact, Unknown) else format_fact(obstacle.fact)
-    reason = obstacle.why or f"it can be changed to {describe_choices(obstacle.could_be)}"
-    text = f"{obstacle.field}{of_items(obstacle.items)} is {value}: {reason}"
+    reason = obstacle.why or f"it can be changed to {words.describe_choices(obstacle.could_be)}"
+    text = f"{obstacle.field}{words.of_items(obstacle.items)} is {value}: {reason}"
     if obstacle.later:
-        releases = [f"{describe_plan_value(release)} (on {day_in_words(day)})" for release, day in obstacle.later[:_LATER_MAX]]
+        releases = [f"{words.describe_plan_value(release)} (on {day_in_words(day)})" for release, day in obstacle.later[:_LATER_MAX]]
         text += f"; not yet released: {', '.join(releases)}"
     if len(obstacle.later) > _LATER_MAX:
         text += " and others"

@@ -15,13 +15,7 @@ from supportable.facts.field_names import (
     RELEASES_OF_A_NODE,
     WORKLOAD_RELEASE,
 )
-from supportable.plan.schedule.migration import (
-    ARCHITECTURE,
-    from_system_on,
-    has_step_for,
-    is_for_new_system,
-    migrates_application,
-)
+from supportable.plan.schedule import migration
 from supportable.plan.schedule.partial_work import new_value, new_values
 from supportable.plan.schedule.schedule import Schedule
 from supportable.plan.schedule.scheduled_step import ScheduledStep
@@ -70,7 +64,7 @@ def needs_new_cluster(schedule: Schedule, phase: Sequence[PlanStep]) -> bool:
     os_steps = [step for step in phase if step.field == OS_RELEASE]
     if not os_steps or schedule.route.in_place:
         return False
-    if schedule.route.rebuilds or any(has_step_for(ARCHITECTURE, schedule.changed_along(step)) for step in os_steps):
+    if schedule.route.rebuilds or any(migration.has_step_for(migration.ARCHITECTURE, schedule.changed_along(step)) for step in os_steps):
         return True
     methods = [schedule.way_of(step, phase).method for step in os_steps]
     nodes_ahead = schedule.nodes.count_having(OS_RELEASE, new_value(os_steps[0]))
@@ -78,7 +72,7 @@ def needs_new_cluster(schedule: Schedule, phase: Sequence[PlanStep]) -> bool:
         # A majority that has the new operating system already keeps the cluster running, while the other nodes are installed anew.
         is_majority_ahead = 2 * nodes_ahead > len(schedule.nodes.views)
         return Method.NEW_CLUSTER in methods and not is_majority_ahead
-    return Method.NEW_CLUSTER in methods or migrates_application(phase)
+    return Method.NEW_CLUSTER in methods or migration.migrates_application(phase)
 
 
 def _arrange_move(schedule: Schedule, phase: Sequence[PlanStep]) -> tuple[list[PlanStep], list[PlanStep]]:
@@ -86,9 +80,9 @@ def _arrange_move(schedule: Schedule, phase: Sequence[PlanStep]) -> tuple[list[P
     steps = move_together(phase, new_cluster=True)
 
     def is_on_new_cluster(step: PlanStep) -> bool:
-        if step.field == WORKLOAD_RELEASE and step not in from_system_on(steps):
+        if step.field == WORKLOAD_RELEASE and step not in migration.from_system_on(steps):
             return False  # The application is upgraded in place, before the move.
-        return step.field == OS_RELEASE or is_for_new_system(step, steps, planner=schedule.planner)
+        return step.field == OS_RELEASE or migration.is_for_new_system(step, steps, planner=schedule.planner)
 
     on_new_cluster = [step for step in steps if is_on_new_cluster(step)]
     # An update that the vendor wants installed on the new cluster directly follows its operating system.

@@ -9,12 +9,7 @@ from collections.abc import Sequence
 from enum import IntEnum, auto
 
 from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.plan.schedule.migration import (
-    VALIDATION,
-    has_step_for,
-    is_for_new_application,
-    is_for_new_system,
-)
+from supportable.plan.schedule import migration
 from supportable.plan.schedule.partial_work import choice_after_steps, unmet_today
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import PlanStep
@@ -45,7 +40,7 @@ def order_steps(planner: Planner, choice: Choice, steps: Sequence[PlanStep], *, 
     ranks = _rank_fields(steps, less_urgent, application_first=application_first)
 
     def sort_key(step: PlanStep) -> tuple[_Rank, bool, int]:
-        default = _Rank.SETUP_OF_NEW_OS if is_for_new_system(step, steps, planner=planner) else _Rank.SMALL_CHANGE
+        default = _Rank.SETUP_OF_NEW_OS if migration.is_for_new_system(step, steps, planner=planner) else _Rank.SMALL_CHANGE
         # An upgrade of the hosts takes days, so it never overtakes a cheaper step.
         can_wait = step in less_urgent or step.field in host_fields()
         return ranks.get(step.field, default), can_wait, step.cost
@@ -65,14 +60,14 @@ def _rank_fields(steps: Sequence[PlanStep], less_urgent: Sequence[PlanStep], *, 
     ranks = {
         OS_RELEASE: _Rank.NEW_OS,
         CLUSTER_SOFTWARE: _Rank.CLUSTER_SOFTWARE,
-        VALIDATION: _Rank.CLUSTER_VALIDATION,
+        migration.VALIDATION: _Rank.CLUSTER_VALIDATION,
         WORKLOAD_RELEASE: _Rank.APPLICATION,
     }
-    if application_first and has_step_for(OS_RELEASE, steps):
+    if application_first and migration.has_step_for(OS_RELEASE, steps):
         ranks[WORKLOAD_RELEASE] = _Rank.APPLICATION_ON_OLD_OS
-        ranks |= {step.field: _Rank.SMALL_CHANGE for step in steps if is_for_new_application(step)}
+        ranks |= {step.field: _Rank.SMALL_CHANGE for step in steps if migration.is_for_new_application(step)}
     # A new operating system is installed on hosts that are already upgraded, and a validation follows their upgrade.
-    if not has_step_for(OS_RELEASE, steps) and not has_step_for(VALIDATION, steps):
+    if not migration.has_step_for(OS_RELEASE, steps) and not migration.has_step_for(migration.VALIDATION, steps):
         ranks |= {step.field: _Rank.HOSTS_THAT_CAN_WAIT for step in less_urgent if step.field in host_fields()}
     return ranks
 

@@ -10,16 +10,11 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import is_assumed
+from supportable.facts import field_names
 from supportable.facts.conditions import All, Condition, Order, conjuncts
 from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.derived import derivation_rules, is_derived
 from supportable.facts.fact import Absence, Fact, Value
-from supportable.facts.field_names import (
-    CLUSTER_SOFTWARE,
-    OS_RELEASE,
-    WORKLOAD_PRODUCT,
-    WORKLOAD_RELEASE,
-)
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import atoms_of, fits, is_family_test
 from supportable.facts.vocabulary import per_catalogue
@@ -34,7 +29,7 @@ DefaultsByField = dict[str, list[tuple[FactRef, tuple[Default, ...]]]]
 
 ValuesByFact = dict[FactRef, tuple[Value | Absence, ...]]
 
-RELEASES = (WORKLOAD_RELEASE, OS_RELEASE)
+RELEASES = (field_names.WORKLOAD_RELEASE, field_names.OS_RELEASE)
 """The fields that plans change most often. After such a change, the new release's defaults apply."""
 
 SMALL_WORK_KINDS = ("setting", "cluster-setting", "fencing", "offline-setting", "update")
@@ -52,8 +47,8 @@ class _Owner(NamedTuple):
 
 def find_defaults_by_field(deployment: Deployment) -> DefaultsByField:
     """Return the facts whose value is missing, assumed or derived, with the defaults that may apply to each."""
-    service = cluster_service(deployment.values.get(CLUSTER_SOFTWARE))
-    changing_fields = RELEASES if service.kept_by_plans else (*RELEASES, CLUSTER_SOFTWARE)
+    service = cluster_service(deployment.values.get(field_names.CLUSTER_SOFTWARE))
+    changing_fields = RELEASES if service.kept_by_plans else (*RELEASES, field_names.CLUSTER_SOFTWARE)
     nodes = [_Owner(node.name, kind_of_node(node), node.facts, {**deployment.values, **node.values}) for node in deployment.nodes]
     whole_deployment = _Owner(name=None, kind=None, facts=deployment.facts, view=deployment.values)
     defaults_by_field: DefaultsByField = {}
@@ -104,7 +99,7 @@ def _derived_fields() -> frozenset[str]:
 
     Other derived facts are fixed: a machine on a hypervisor stays virtual, even if that breaks a rule.
     """
-    changing_fields = (*RELEASES, CLUSTER_SOFTWARE)
+    changing_fields = (*RELEASES, field_names.CLUSTER_SOFTWARE)
     fields = set()
     for rule in derivation_rules():
         tests = [test for field, test in rule.when if field in changing_fields]
@@ -115,7 +110,7 @@ def _derived_fields() -> frozenset[str]:
         if tests and not is_lasting_estimate:
             fields.add(rule.field)
     # The product is derived from the release, but no upgrade changes it.
-    return frozenset(fields - {WORKLOAD_PRODUCT})
+    return frozenset(fields - {field_names.WORKLOAD_PRODUCT})
 
 
 def find_usual_values(

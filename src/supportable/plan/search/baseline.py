@@ -21,35 +21,18 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.locations import UNNAMED
 from supportable.answer.moved_deployment import with_new_releases
 from supportable.answer.problems.failures import Failure, FailureBasis, list_failed_rules, make_failures
+from supportable.facts import field_names
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import ABSENT, INFERRED, Absence, Value, fact_for
-from supportable.facts.field_names import (
-    CLUSTER_SOFTWARE,
-    NODE_WORKLOAD_RELEASE,
-    OS_EXTENDED_SUPPORT,
-    OS_LAYER,
-    OS_RELEASE,
-    OS_SERVICE_PACK,
-    ROLLING_UPGRADE,
-    WORKLOAD_LAYER,
-    WORKLOAD_RELEASE,
-)
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import list_stated_layers
 from supportable.facts.scopes import atoms_of, fits
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.model.successors import on_successor, with_newest_software
-from supportable.plan.search.assumed_facts import (
-    DefaultsByField,
-    find_defaults_by_field,
-    find_doubted_facts,
-    find_doubted_fields,
-    find_usual_values,
-    kind_of_node,
-)
+from supportable.plan.search import assumed_facts
 from supportable.plan.search.excused_requirements import find_unknown_and_lifted, needs_more_nodes, reads_reset_fact
 from supportable.plan.search.search_facts import SearchExceptions
 from supportable.plan.search.search_space import Requirement, RequirementSet
@@ -82,7 +65,7 @@ class Baseline(NamedTuple):
     unassumed_fields: frozenset[str]
     doubted_fields: frozenset[str]
     missing_identity: tuple[str, ...]
-    defaults_by_field: DefaultsByField
+    defaults_by_field: assumed_facts.DefaultsByField
     successor: Baseline | None = None
     updated: Deployment | None = None
     """`deployment` with the newest release of its cluster software, if a plan can update that."""
@@ -108,10 +91,10 @@ def build_baseline(
     """
     assessment = assessment_of(judgement, memory)
     known, context = assessment.stated, assessment.context
-    if WORKLOAD_RELEASE not in known.values and known.nodes_by_release():
+    if field_names.WORKLOAD_RELEASE not in known.values and known.nodes_by_release():
         known = _on_oldest_release(known)
         context = assessment.normalised.context_for(known)
-    doubted = frozenset(find_doubted_fields(known, model, certain)).difference(wanted)
+    doubted = frozenset(assumed_facts.find_doubted_fields(known, model, certain)).difference(wanted)
     with_defaults = apply_defaults(context, fixing=True)
     with_all_nodes = _expand_to_all_nodes(known, with_defaults, unassumed=doubted.union(wanted))
     expanded = _without_rolling_upgrade(with_all_nodes, assessment.failures)
@@ -130,7 +113,7 @@ def build_baseline(
         unassumed_fields=with_defaults.unsolved.union(wanted, doubted, _find_derived_faults(assessment)),
         doubted_fields=doubted,
         missing_identity=_missing_identity(known, context),
-        defaults_by_field=find_defaults_by_field(expanded),
+        defaults_by_field=assumed_facts.find_defaults_by_field(expanded),
         successor=successor,
         updated=with_newest_software(expanded, model),
     )
@@ -152,17 +135,17 @@ def _without_rolling_upgrade(deployment: Deployment, failures: Sequence[Failure]
     That fact excuses nodes on different releases. It stays if the upgrade itself breaks a rule, which the plan must resolve, or if nothing
     fails and no procedure finishes the upgrade.
     """
-    layers = list_stated_layers(deployment.values.get(ROLLING_UPGRADE))
-    if ROLLING_UPGRADE in deployment.values:
-        upgrade = find_unfinished_upgrade(deployment) if OS_LAYER in layers else None
-        breaks_a_rule = any(ROLLING_UPGRADE in failure.outcome.fields for failure in failures)
+    layers = list_stated_layers(deployment.values.get(field_names.ROLLING_UPGRADE))
+    if field_names.ROLLING_UPGRADE in deployment.values:
+        upgrade = find_unfinished_upgrade(deployment) if field_names.OS_LAYER in layers else None
+        breaks_a_rule = any(field_names.ROLLING_UPGRADE in failure.outcome.fields for failure in failures)
         must_end = upgrade is not None and bool(upgrade.how or failures) and not breaks_a_rule
     else:
-        must_end = nodes_differ_in(deployment, OS_RELEASE)
+        must_end = nodes_differ_in(deployment, field_names.OS_RELEASE)
     if not must_end:
         return deployment
-    remaining_layer = WORKLOAD_LAYER if WORKLOAD_LAYER in layers else ABSENT
-    return deployment.with_facts({ROLLING_UPGRADE: fact_for(remaining_layer, INFERRED)})
+    remaining_layer = field_names.WORKLOAD_LAYER if field_names.WORKLOAD_LAYER in layers else ABSENT
+    return deployment.with_facts({field_names.ROLLING_UPGRADE: fact_for(remaining_layer, INFERRED)})
 
 
 def _find_derived_faults(assessment: RuleEvaluation) -> Iterator[str]:
@@ -174,7 +157,9 @@ def _find_derived_faults(assessment: RuleEvaluation) -> Iterator[str]:
             continue
         follows_switch = any(FIELDS[field].kind == "boolean" for field, _ in rule.when if field in FIELDS)
         for node in nodes:
-            follows_absence = any(node.get(field) is ABSENT for field, _ in rule.when if field not in (CLUSTER_SOFTWARE, OS_RELEASE))
+            follows_absence = any(
+                node.get(field) is ABSENT for field, _ in rule.when if field not in (field_names.CLUSTER_SOFTWARE, field_names.OS_RELEASE)
+            )
             if not (follows_switch or follows_absence):
                 continue
             if all(fits(test, node) for _, test in rule.when):
@@ -187,11 +172,11 @@ def _on_oldest_release(deployment: Deployment) -> Deployment:
     nodes = deployment.nodes_by_release()
 
     def is_oldest(release: Value) -> bool:
-        return not any(is_later(WORKLOAD_RELEASE, other, release) for other in nodes)
+        return not any(is_later(field_names.WORKLOAD_RELEASE, other, release) for other in nodes)
 
     oldest = next(filter(is_oldest, nodes))
-    fact = nodes[oldest][0].fact(NODE_WORKLOAD_RELEASE)
-    return derive(deployment.with_own_facts({**deployment.facts, WORKLOAD_RELEASE: fact}))
+    fact = nodes[oldest][0].fact(field_names.NODE_WORKLOAD_RELEASE)
+    return derive(deployment.with_own_facts({**deployment.facts, field_names.WORKLOAD_RELEASE: fact}))
 
 
 def _expand_to_all_nodes(known: Deployment, with_defaults: WithDefaults, unassumed: Collection[str]) -> Deployment:
@@ -200,9 +185,9 @@ def _expand_to_all_nodes(known: Deployment, with_defaults: WithDefaults, unassum
     The answer keeps only one of several identical nodes, but a plan names each.
     """
     nodes = with_defaults.deployment.node_list
-    kinds = dict.fromkeys(map(kind_of_node, known.nodes))
+    kinds = dict.fromkeys(map(assumed_facts.kind_of_node, known.nodes))
     defaulted_by_kind = dict(zip(kinds, nodes.items, strict=False))
-    items = [defaulted_by_kind[kind_of_node(node)]._replace(name=node.name) for node in known.nodes]
+    items = [defaulted_by_kind[assumed_facts.kind_of_node(node)]._replace(name=node.name) for node in known.nodes]
     if not items:
         items = list(nodes.items)
     if isinstance(nodes.items, CollapsedNodes) and len(nodes.items) > len(items):
@@ -228,12 +213,12 @@ def build_search_exceptions(baseline: Baseline, requirement_set: RequirementSet)
     may_stay_unknown = _find_allowed_unknowns(baseline, requirement_set, unknown, successor_exceptions.may_stay_unknown)
     # A failure may evaluate to unknown, if it occurs with every value of a missing fact. It must be resolved all the same.
     hidden_failures = [requirement for requirement in unknown if requirement.clause.id in failed_ids]
-    usual = find_usual_values(deployment, baseline.defaults_by_field, baseline.unassumed_fields, requirement_set)
+    usual = assumed_facts.find_usual_values(deployment, baseline.defaults_by_field, baseline.unassumed_fields, requirement_set)
     return SearchExceptions(
         may_stay_unknown=frozenset(may_stay_unknown - _numbers_of(hidden_failures)),
         lifted=frozenset(lifted),
         usual={**successor_exceptions.usual, **usual},
-        doubted=find_doubted_facts(deployment, baseline.doubted_fields, requirement_set),
+        doubted=assumed_facts.find_doubted_facts(deployment, baseline.doubted_fields, requirement_set),
         supposed=_find_supposed_values(baseline, hidden_failures),
         values_from_fixes=_find_values_from_fixes((*baseline.failures, *_failures_on_oldest_release(baseline)), deployment),
     )
@@ -258,14 +243,14 @@ def _numbers_of(requirements: Iterable[Requirement]) -> set[int]:
 
 def find_extended_life_cycles(want: AllowedValues, baseline: Baseline, requirement_set: RequirementSet) -> set[str]:
     """Return the life cycles that have ended for a wanted service pack, and that the system's edition extends."""
-    if len(want.get(OS_SERVICE_PACK, ())) != 1:
+    if len(want.get(field_names.OS_SERVICE_PACK, ())) != 1:
         return set()
-    target = {field: want[field][0] for field in (OS_RELEASE, OS_SERVICE_PACK) if field in want}
+    target = {field: want[field][0] for field in (field_names.OS_RELEASE, field_names.OS_SERVICE_PACK) if field in want}
     # Extended support that was bought for the current service pack does not cover the wanted one.
-    on_target = with_new_releases(baseline.deployment.without([OS_EXTENDED_SUPPORT]), target)
+    on_target = with_new_releases(baseline.deployment.without([field_names.OS_EXTENDED_SUPPORT]), target)
     _, lifted = find_unknown_and_lifted(on_target, requirement_set)
     lifted_requirements = [requirement for requirement in requirement_set.requirements if requirement.number in lifted]
-    return {requirement.clause.id for requirement in lifted_requirements if OS_SERVICE_PACK in requirement.fields}
+    return {requirement.clause.id for requirement in lifted_requirements if field_names.OS_SERVICE_PACK in requirement.fields}
 
 
 def _failures_on_oldest_release(baseline: Baseline) -> list[Failure]:
@@ -307,5 +292,5 @@ def _list_possible_fixes(clause: Clause, deployment: Deployment) -> Iterator[Fix
         return
     yield clause.choose_fix(nodes)
     for when, fix in clause.fix_for:
-        if any(atom.field in (OS_RELEASE, WORKLOAD_RELEASE) for atom in atoms_of(when)):
+        if any(atom.field in (field_names.OS_RELEASE, field_names.WORKLOAD_RELEASE) for atom in atoms_of(when)):
             yield fix

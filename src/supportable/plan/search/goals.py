@@ -9,25 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
-from supportable.facts.conditions import (
-    All,
-    Always,
-    Any,
-    Condition,
-    Count,
-    Every,
-    InMatrix,
-    Is,
-    Matrix,
-    Not,
-    Order,
-    Present,
-    Row,
-    Same,
-    Some,
-    count_holds,
-    holds,
-)
+from supportable.facts import conditions
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth
@@ -147,7 +129,7 @@ class GoalBuilder:
                 self._pack = pack
                 yield self._goal(applies, HOLDS, item=None)
 
-    def _goal(self, condition: Condition, target: TruthTarget, item: str | None) -> Goal:
+    def _goal(self, condition: conditions.Condition, target: TruthTarget, item: str | None) -> Goal:
         """Return the goal that a condition has the `target` truth, for one item or, with `None`, for the whole deployment."""
         key = (condition, self._pack.id, target, item)
         goal = self._cache.get(key)
@@ -155,33 +137,35 @@ class GoalBuilder:
             goal = self._cache[key] = self._translate(condition, target, item)
         return goal
 
-    def _translate(self, condition: Condition, target: TruthTarget, item: str | None) -> Goal:
+    def _translate(self, condition: conditions.Condition, target: TruthTarget, item: str | None) -> Goal:
         match condition:
-            case Is() | Order() | Present():
+            case conditions.Is() | conditions.Order() | conditions.Present():
                 return self._atom(condition, target, item)
-            case Not(part):
+            case conditions.Not(part):
                 return self._goal(part, target.opposite, item)
-            case All(parts):
+            case conditions.All(parts):
                 return _join(target.needs_all, (self._goal(part, target, item) for part in parts))
-            case Any(parts):
+            case conditions.Any(parts):
                 return _join(not target.needs_all, (self._goal(part, target, item) for part in parts))
-            case Every(listing, part, if_empty):
+            case conditions.Every(listing, part, if_empty):
                 return self._every_or_some(listing, part, target, needs_all=target.needs_all, neutral=TRUE, if_empty=if_empty)
-            case Some(listing, part):
+            case conditions.Some(listing, part):
                 return self._every_or_some(listing, part, target, needs_all=not target.needs_all, neutral=FALSE, if_empty=FALSE)
-            case Same(field):
+            case conditions.Same(field):
                 return self._all_same(field, target)
-            case Count(listing, operator, bound):
+            case conditions.Count(listing, operator, bound):
                 # Plans do not add or remove items. Further items can only be ruled out by checking the list.
                 number = len(self.space.listings[listing].items)
-                return self._completeness(listing, lambda is_complete: target.fits(count_holds(operator, bound, number, is_complete)))
-            case InMatrix(name):
+                return self._completeness(
+                    listing, lambda is_complete: target.fits(conditions.count_holds(operator, bound, number, is_complete))
+                )
+            case conditions.InMatrix(name):
                 matrix = next(matrix for matrix in self._pack.matrices if matrix.id == name)
                 return self._in_matrix(matrix, target, item)
-            case Always(truth):
+            case conditions.Always(truth):
                 return YES if target.fits(truth) else NO
 
-    def _atom(self, atom: Is | Order | Present, target: TruthTarget, item: str | None) -> Goal:
+    def _atom(self, atom: conditions.Is | conditions.Order | conditions.Present, target: TruthTarget, item: str | None) -> Goal:
         if item is not None and FIELDS[atom.field].listing is None:
             # A condition on an item may also read a field of the whole deployment.
             item = None
@@ -192,7 +176,7 @@ class GoalBuilder:
         if accepted is None:
             if len(self.requirement_set.fitting) > CACHE_MAX:
                 self.requirement_set.fitting.clear()
-            accepted = frozenset(state for state in states if target.fits(UNKNOWN if state is None else holds(atom, state)))
+            accepted = frozenset(state for state in states if target.fits(UNKNOWN if state is None else conditions.holds(atom, state)))
             self.requirement_set.fitting[key] = accepted
         return self._leaf(fact_ref, accepted, len(accepted) == len(states))
 
@@ -222,7 +206,7 @@ class GoalBuilder:
         return self._fact_goal((listing, None), lambda value: accepts(value is not None))
 
     def _every_or_some(
-        self, listing: str, part: Condition, target: TruthTarget, *, needs_all: bool, neutral: Truth, if_empty: Truth
+        self, listing: str, part: conditions.Condition, target: TruthTarget, *, needs_all: bool, neutral: Truth, if_empty: Truth
     ) -> Goal:
         """Return the goal of "every" or "some"; `neutral` is the truth that a complete list adds to its items."""
         names = [item.name for item in self.space.listings[listing].items]
@@ -271,7 +255,7 @@ class GoalBuilder:
         field, _ = fact_ref
         return self._fact_goal(fact_ref, lambda value: value is not None and _comparison_key(field, value) != key)
 
-    def _in_matrix(self, matrix: Matrix, target: TruthTarget, item: str | None) -> Goal:
+    def _in_matrix(self, matrix: conditions.Matrix, target: TruthTarget, item: str | None) -> Goal:
         """Return the goal of "a row lists it, and no row excludes it"."""
         unlisted = YES if target.fits(matrix.unlisted) else NO
         listed_rows = [self._row(row, target, item) for row in matrix.rows if row.listed]
@@ -279,7 +263,7 @@ class GoalBuilder:
         in_list = _join(not target.needs_all, (unlisted, *listed_rows))
         return _join(target.needs_all, (in_list, *excluding_rows))
 
-    def _row(self, row: Row, target: TruthTarget, item: str | None) -> Goal:
+    def _row(self, row: conditions.Row, target: TruthTarget, item: str | None) -> Goal:
         return _join(target.needs_all, (self._atom(cell, target, item) for cell in row.cells if cell is not None))
 
 

@@ -11,23 +11,7 @@ from enum import IntEnum, StrEnum
 from typing import NamedTuple
 
 from supportable.errors import Place
-from supportable.facts.conditions import (
-    All,
-    Condition,
-    Count,
-    Every,
-    InMatrix,
-    Is,
-    Matrix,
-    Not,
-    Order,
-    Present,
-    Same,
-    Some,
-    intern_condition,
-    parts_of,
-    walk,
-)
+from supportable.facts import conditions
 from supportable.facts.dates import NO_DATE, UNDATED, ValidityPeriod, next_date
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues, fits
@@ -122,7 +106,7 @@ class Offer(NamedTuple):
 
     name: str
     lifts: tuple[str, ...]
-    bought: Condition
+    bought: conditions.Condition
     included: str = ""
     covers: str | None = None
 
@@ -153,8 +137,8 @@ class Clause(NamedTuple):
 
     id: str
     kind: str
-    applies: Condition
-    requires: Condition | None
+    applies: conditions.Condition
+    requires: conditions.Condition | None
     caps: str | None
     says: str
     why: str
@@ -236,8 +220,8 @@ class TopicRule(NamedTuple):
     part_of: str
     required_topics: tuple[str, ...]
     unless_uses: tuple[str, ...]
-    applies: Condition
-    requires: Condition | None
+    applies: conditions.Condition
+    requires: conditions.Condition | None
     caps: str | None
     failed: str
     fix: str
@@ -278,7 +262,7 @@ class Pack(NamedTuple):
     tiers: tuple[Tier, ...]
     documents: tuple[Document, ...]
     clauses: tuple[Clause, ...]
-    matrices: tuple[Matrix, ...] = ()
+    matrices: tuple[conditions.Matrix, ...] = ()
     matrix_citations: tuple[tuple[str, Citation], ...] = ()
     row_sentences: tuple[tuple[str, str, str], ...] = ()
     no_rules: tuple[NoRule, ...] = ()
@@ -349,7 +333,7 @@ class PackSelector:
                 active[clause.id] = clause
         ids = tuple(active)
         if ids not in self._clauses:
-            interned: dict[Condition, Condition] = {}
+            interned: dict[conditions.Condition, conditions.Condition] = {}
             self._clauses[ids] = tuple(_with_shared_conditions(_with_precedence(clause, active), interned) for clause in active.values())
         matrices = tuple(matrix.on(as_of, known) for matrix in pack.matrices)
         return pack._replace(clauses=self._clauses[ids], set_aside=set_aside, matrices=matrices)
@@ -431,14 +415,14 @@ def calendar_of(pack: Pack) -> PackCalendar:
     )
 
 
-def _with_shared_conditions(clause: Clause, interned: dict[Condition, Condition]) -> Clause:
-    requires = intern_condition(clause.requires, interned) if clause.requires is not None else None
-    return clause._replace(applies=intern_condition(clause.applies, interned), requires=requires)
+def _with_shared_conditions(clause: Clause, interned: dict[conditions.Condition, conditions.Condition]) -> Clause:
+    requires = conditions.intern_condition(clause.requires, interned) if clause.requires is not None else None
+    return clause._replace(applies=conditions.intern_condition(clause.applies, interned), requires=requires)
 
 
 def _with_precedence(clause: Clause, active: dict[str, Clause]) -> Clause:
-    prevailing = [Not(active[other.clause].applies) for other in clause.yields_to if other.clause in active]
-    return clause._replace(applies=All((clause.applies, *prevailing))) if prevailing else clause
+    prevailing = [conditions.Not(active[other.clause].applies) for other in clause.yields_to if other.clause in active]
+    return clause._replace(applies=conditions.All((clause.applies, *prevailing))) if prevailing else clause
 
 
 def matrices_read(clause: Clause) -> list[str]:
@@ -446,40 +430,40 @@ def matrices_read(clause: Clause) -> list[str]:
     matrix_ids: list[str] = []
     for root in (clause.applies, clause.requires):
         if root is not None:
-            matrix_ids += [condition.matrix for condition in walk(root) if isinstance(condition, InMatrix)]
+            matrix_ids += [condition.matrix for condition in conditions.walk(root) if isinstance(condition, conditions.InMatrix)]
     return list(dict.fromkeys(matrix_ids))
 
 
-def conditions_read(clause: Clause, matrices: tuple[Matrix, ...]) -> Iterator[Condition]:
+def conditions_read(clause: Clause, matrices: tuple[conditions.Matrix, ...]) -> Iterator[conditions.Condition]:
     """Yield all conditions of a clause recursively, and the cells of the matrices that they use."""
     for root in (clause.applies, clause.requires):
         if root is None:
             continue
-        for condition in walk(root):
+        for condition in conditions.walk(root):
             yield condition
-            if isinstance(condition, InMatrix):
+            if isinstance(condition, conditions.InMatrix):
                 matrix = next(matrix for matrix in matrices if matrix.id == condition.matrix)
                 for row in matrix.rows:
                     yield from (cell for cell in row.cells if cell is not None)
 
 
-def fields_read(clause: Clause, matrices: tuple[Matrix, ...]) -> list[str]:
+def fields_read(clause: Clause, matrices: tuple[conditions.Matrix, ...]) -> list[str]:
     """Return the fields and listings that a clause reads, in the order of its conditions."""
     return list(dict.fromkeys(fields_in(clause.applies, matrices) + fields_in(clause.requires, matrices)))
 
 
-def fields_in(condition: Condition | None, matrices: tuple[Matrix, ...]) -> tuple[str, ...]:
+def fields_in(condition: conditions.Condition | None, matrices: tuple[conditions.Matrix, ...]) -> tuple[str, ...]:
     """Return the fields and listings that a condition reads, in order and possibly repeated."""
     if condition is None:
         return ()
-    if isinstance(condition, (Is, Order, Present)):
+    if isinstance(condition, (conditions.Is, conditions.Order, conditions.Present)):
         return (condition.field,)
-    if isinstance(condition, Same):
+    if isinstance(condition, conditions.Same):
         return (condition.field, FIELDS[condition.field].listing or "")
-    if isinstance(condition, InMatrix):
+    if isinstance(condition, conditions.InMatrix):
         tables = [matrix for matrix in matrices if matrix.id == condition.matrix]
         return tuple(column for table in tables for column in table.columns)
-    fields = [condition.listing] if isinstance(condition, (Every, Some, Count)) else []
-    for part in parts_of(condition):
+    fields = [condition.listing] if isinstance(condition, (conditions.Every, conditions.Some, conditions.Count)) else []
+    for part in conditions.parts_of(condition):
         fields += fields_in(part, matrices)
     return tuple(fields)

@@ -7,24 +7,7 @@ that are FALSE, for an UNKNOWN one the parts that are UNKNOWN.
 from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple
 
-from supportable.facts.conditions import (
-    All,
-    Always,
-    Any,
-    Condition,
-    Count,
-    Every,
-    InMatrix,
-    Is,
-    Matrix,
-    Not,
-    Order,
-    Present,
-    Same,
-    Some,
-    count_holds,
-    holds,
-)
+from supportable.facts import conditions
 from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import ABSENT, Absent, Fact, Known, Unknown
 from supportable.facts.fact import FactUsed as FactUsed
@@ -43,13 +26,13 @@ class Evaluation(NamedTuple):
         return tuple(read for read in self.reads if isinstance(read.fact, Unknown))
 
 
-EvaluatePart = Callable[[Condition, Item | None], Evaluation]
+EvaluatePart = Callable[[conditions.Condition, Item | None], Evaluation]
 
 
 def evaluate(
-    condition: Condition,
+    condition: conditions.Condition,
     deployment: Deployment,
-    matrices: Mapping[str, Matrix],
+    matrices: Mapping[str, conditions.Matrix],
     item: Item | None = None,
     cached: EvaluatePart | None = None,
 ) -> Evaluation:
@@ -59,36 +42,36 @@ def evaluate(
     """
     evaluate_part: EvaluatePart = cached or (lambda part, current: evaluate(part, deployment, matrices, current))
     match condition:
-        case Always(truth):
+        case conditions.Always(truth):
             return Evaluation(truth, ())
-        case Is() | Order() | Present():
+        case conditions.Is() | conditions.Order() | conditions.Present():
             return _evaluate_atom(condition, deployment, item)
-        case All(parts):
+        case conditions.All(parts):
             return _join(all_of, [evaluate_part(part, item) for part in parts])
-        case Any(parts):
+        case conditions.Any(parts):
             return _join(any_of, [evaluate_part(part, item) for part in parts])
-        case Not(part):
+        case conditions.Not(part):
             inner = evaluate_part(part, item)
             return Evaluation(negate(inner.truth), inner.reads)
-        case Every(listing, part, if_empty):
+        case conditions.Every(listing, part, if_empty):
             listed = deployment.listing(listing)
             if listed.complete and not listed.items:
                 return Evaluation(if_empty, (FactUsed(listing, None, Known(0, listed.sources)),))
             results = [evaluate_part(part, member) for member in listed.items]
             return _join(all_of, [*results, evaluate_unlisted(listing, listed, TRUE)])
-        case Some(listing, part):
+        case conditions.Some(listing, part):
             listed = deployment.listing(listing)
             results = [evaluate_part(part, member) for member in listed.items]
             return _join(any_of, [*results, evaluate_unlisted(listing, listed, FALSE)])
-        case Same(name):
+        case conditions.Same(name):
             return _evaluate_same(name, deployment)
-        case Count(listing, operator, bound):
+        case conditions.Count(listing, operator, bound):
             return _evaluate_count(listing, operator, bound, deployment.listing(listing))
-        case InMatrix(name):
+        case conditions.InMatrix(name):
             return _evaluate_matrix(matrices[name], deployment, item)
 
 
-def _evaluate_atom(atom: Is | Order | Present, deployment: Deployment, item: Item | None) -> Evaluation:
+def _evaluate_atom(atom: conditions.Is | conditions.Order | conditions.Present, deployment: Deployment, item: Item | None) -> Evaluation:
     """Evaluate a test of one field. That of a listing, such as `nodes.os.release`, is read from the current item."""
     if item is not None and FIELDS[atom.field].listing is not None:
         read = FactUsed(atom.field, item.name, item.fact(atom.field))
@@ -96,9 +79,9 @@ def _evaluate_atom(atom: Is | Order | Present, deployment: Deployment, item: Ite
         read = FactUsed(atom.field, None, deployment.fact(atom.field))
     match read.fact:
         case Known(value):
-            return Evaluation(holds(atom, value), (read,))
+            return Evaluation(conditions.holds(atom, value), (read,))
         case Absent():
-            return Evaluation(holds(atom, ABSENT), (read,))
+            return Evaluation(conditions.holds(atom, ABSENT), (read,))
         case Unknown():
             return Evaluation(UNKNOWN, (read,))
 
@@ -150,14 +133,14 @@ def _same_key(name: str, fact: Fact) -> object:
 
 def _evaluate_count(listing: str, operator: str, bound: int, listed: Listing) -> Evaluation:
     unlisted_items = evaluate_unlisted(listing, listed, TRUE)
-    truth = count_holds(operator, bound, len(listed.items), listed.complete)
+    truth = conditions.count_holds(operator, bound, len(listed.items), listed.complete)
     if listed.complete or truth is UNKNOWN:
         return Evaluation(truth, unlisted_items.reads)
     # A partial list can only grow, so its length may decide already: three nodes are "at least two".
     return Evaluation(truth, (FactUsed(listing, None, Known(len(listed.items), listed.sources)),))
 
 
-def _evaluate_matrix(matrix: Matrix, deployment: Deployment, item: Item | None) -> Evaluation:
+def _evaluate_matrix(matrix: conditions.Matrix, deployment: Deployment, item: Item | None) -> Evaluation:
     """Evaluate whether a vendor's table allows the combination, and none of its rows rules it out."""
     allowing: list[Evaluation] = []
     excluding: list[Evaluation] = []

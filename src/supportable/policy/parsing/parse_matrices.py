@@ -16,63 +16,43 @@ from supportable.facts.truth import UNKNOWN
 from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import Citation
+from supportable.policy.parsing import parse_values, shapes
 from supportable.policy.parsing.parse_conditions import IF_EMPTY
 from supportable.policy.parsing.parse_entries import number_of
 from supportable.policy.parsing.parse_release_dates import ROWS_FROM, parse_cell, parse_rows_from
-from supportable.policy.parsing.parse_values import (
-    choice_of,
-    flag_of,
-    mapping_of,
-    optional_choice,
-    optional_text,
-    tables_of,
-    text_of,
-    texts_of,
-)
-from supportable.policy.parsing.shapes import (
-    ANY_TEXTS,
-    DAY,
-    FLAG,
-    NUMBER,
-    TEXT,
-    TEXTS,
-    Keys,
-    Shape,
-    choice,
-    described,
-    entries,
-    mapping,
-    required,
-)
 from supportable.policy.tables.release_dates import DatedRelease
 
 AFTER_UNTIL = ("rules-out", "lapses")
 _DATE_KEYS = ("from", "until", "published", "withdrawn")
 
-ROW: Keys = {
-    "id": required(TEXT),
-    "sentences": ANY_TEXTS,
-    "listed": Shape({"enum": [True, False, "true", "false"]}),
-    **dict.fromkeys(_DATE_KEYS, DAY),
+ROW: shapes.Keys = {
+    "id": shapes.required(shapes.TEXT),
+    "sentences": shapes.ANY_TEXTS,
+    "listed": shapes.Shape({"enum": [True, False, "true", "false"]}),
+    **dict.fromkeys(_DATE_KEYS, shapes.DAY),
 }
 """The keys of a row besides its cells."""
 
-_MONTHLY: Keys = {"first": required(NUMBER), "last": required(NUMBER), "months": required(NUMBER)}
+_MONTHLY: shapes.Keys = {
+    "first": shapes.required(shapes.NUMBER),
+    "last": shapes.required(shapes.NUMBER),
+    "months": shapes.required(shapes.NUMBER),
+}
 _MONTHS_MAX = 600
 
-MATRIX: Keys = {
-    "matrix": required(TEXT),
-    "document": required(TEXT),
-    "section": required(TEXT),
-    "words": required(TEXT),
-    "life_cycle": described(FLAG, "whether its rows give the end-of-support dates of releases"),
-    "unlisted": required(choice(IF_EMPTY)),
-    "unlisted_why": required(TEXT),
-    "after_until": choice(sorted(AFTER_UNTIL)),
-    "columns": TEXTS,
-    "rows_from": mapping(ROWS_FROM),
-    "monthly_rows": mapping(_MONTHLY),
-    "rows": entries(ROW),
+MATRIX: shapes.Keys = {
+    "matrix": shapes.required(shapes.TEXT),
+    "document": shapes.required(shapes.TEXT),
+    "section": shapes.required(shapes.TEXT),
+    "words": shapes.required(shapes.TEXT),
+    "life_cycle": shapes.described(shapes.FLAG, "whether its rows give the end-of-support dates of releases"),
+    "unlisted": shapes.required(shapes.choice(IF_EMPTY)),
+    "unlisted_why": shapes.required(shapes.TEXT),
+    "after_until": shapes.choice(sorted(AFTER_UNTIL)),
+    "columns": shapes.TEXTS,
+    "rows_from": shapes.mapping(ROWS_FROM),
+    "monthly_rows": shapes.mapping(_MONTHLY),
+    "rows": shapes.entries(ROW),
 }
 
 
@@ -96,30 +76,32 @@ def parse_matrices(files: Iterable[YamlNode], releases: Sequence[DatedRelease], 
             problems.add("a matrix file must be a mapping", file.place, "start with `matrix: NAME`")
             continue
         check_keys(file, MATRIX, problems)
-        name, document = text_of(file, "matrix", problems), text_of(file, "document", problems)
-        unlisted = choice_of(file, "unlisted", IF_EMPTY, problems)
-        text_of(file, "unlisted_why", problems)  # It is required, but not stored.
-        lapses = optional_choice(file, "after_until", AFTER_UNTIL, problems) == "lapses"
-        columns = texts_of(file, "columns", problems)
+        name, document = parse_values.text_of(file, "matrix", problems), parse_values.text_of(file, "document", problems)
+        unlisted = parse_values.choice_of(file, "unlisted", IF_EMPTY, problems)
+        parse_values.text_of(file, "unlisted_why", problems)  # It is required, but not stored.
+        lapses = parse_values.optional_choice(file, "after_until", AFTER_UNTIL, problems) == "lapses"
+        columns = parse_values.texts_of(file, "columns", problems)
         rows = [*parse_rows_from(file, columns, releases, problems), *_generate_monthly_rows(file, columns, problems)]
-        for entry in tables_of(file, "rows", problems, optional=bool(rows) or file.get("rows_from") is not None):
+        for entry in parse_values.tables_of(file, "rows", problems, optional=bool(rows) or file.get("rows_from") is not None):
             row, hashes = _parse_row(entry, columns, problems)
             rows.append(row)
             sentences.extend((document, digest, f"{name}#{row.id}") for digest in hashes)
         matrices.append(Matrix(id=name, columns=tuple(columns), rows=tuple(rows), unlisted=IF_EMPTY.get(unlisted, UNKNOWN), lapses=lapses))
-        citations.append((name, Citation(document, text_of(file, "section", problems), text_of(file, "words", problems))))
+        citations.append(
+            (name, Citation(document, parse_values.text_of(file, "section", problems), parse_values.text_of(file, "words", problems)))
+        )
         if file.get("life_cycle") is not None:
-            life_cycles[name] = flag_of(file, "life_cycle", problems)
+            life_cycles[name] = parse_values.flag_of(file, "life_cycle", problems)
     return ParsedMatrices(tuple(matrices), tuple(citations), tuple(sentences), life_cycles)
 
 
 def _generate_monthly_rows(file: YamlMapping, columns: Sequence[str], problems: Problems) -> list[Row]:
     """Return a row for each release that is named YYMM. It lasts from that month to the end of the month that is `months` later."""
-    entry = mapping_of(file, "monthly_rows", problems)
+    entry = parse_values.mapping_of(file, "monthly_rows", problems)
     if entry is None:
         return []
     check_keys(entry, _MONTHLY, problems)
-    first, last, months = (number_of(entry, key, problems) if text_of(entry, key, problems) else 0 for key in _MONTHLY)
+    first, last, months = (number_of(entry, key, problems) if parse_values.text_of(entry, key, problems) else 0 for key in _MONTHLY)
     if len(columns) != 1 or not 0 < first <= last <= 9912 or months > _MONTHS_MAX:
         hint = "write `{first: 2603, last: 2912, months: 6}` in a table with one column"
         problems.add("`monthly_rows` is not valid", entry.place, hint)
@@ -152,19 +134,19 @@ def _parse_row(entry: YamlMapping, columns: list[str], problems: Problems) -> tu
         else:
             cells.append(parse_cell(column, node, problems))
     row = Row(
-        id=text_of(entry, "id", problems),
+        id=parse_values.text_of(entry, "id", problems),
         cells=tuple(cells),
-        listed=optional_text(entry, "listed") != "false",
+        listed=parse_values.optional_text(entry, "listed") != "false",
         dates=parse_dates(entry, problems),
     )
-    return row, texts_of(entry, "sentences", problems)
+    return row, parse_values.texts_of(entry, "sentences", problems)
 
 
 def parse_dates(entry: YamlMapping, problems: Problems) -> ValidityPeriod:
     """Parse the dates of an entry. Each is a whole day, and a period must not end before it begins."""
     days: list[str | None] = []
     for key in _DATE_KEYS:
-        day = optional_text(entry, key)
+        day = parse_values.optional_text(entry, key)
         if day is not None and not is_date(day):
             problems.add(f"`{day}` is not a date", place_of(entry, key), "write YYYY-MM-DD, for example 2026-01-31")
             day = None

@@ -31,21 +31,10 @@ from supportable.language.phrases import (
 )
 from supportable.language.templates import Template, TemplateError, index_stems_of, parse_template, slots_of
 from supportable.policy.folders.pack_files import BASE
+from supportable.policy.parsing import parse_values
 from supportable.policy.parsing.parse_conditions import parse_scope, parse_topics
 from supportable.policy.parsing.parse_moves import CHANGE
 from supportable.policy.parsing.parse_topic_fields import values_from_topic
-from supportable.policy.parsing.parse_values import (
-    choice_of,
-    flag_of,
-    mapping_or_empty,
-    mappings_of,
-    optional_flag,
-    tables_of,
-    text_if_present,
-    text_of,
-    text_or_empty,
-    texts_of,
-)
 from supportable.policy.parsing.shapes import ANYTHING, Keys, mapping, required
 
 _FACTOR = re.compile(r"\$[1-9]|\$nodes|\d{1,9}")
@@ -74,12 +63,12 @@ def parse_phrases(file: YamlMapping, problems: Problems) -> list[IndexedPhrase]:
     """Return the phrases that name a file's topics, and its `phrases`, each with the words under which it is indexed."""
     reader = _PhraseReader(file, problems)
     phrases = []
-    for name, entry in mappings_of(file, "topics", Problems()):
+    for name, entry in parse_values.mappings_of(file, "topics", Problems()):
         phrase = reader.phrase(entry, "topics")
         topic = TOPIC_PREFIX + name.text
         if phrase.say and topic in TOPICS:
             phrases.append(_make_topic_phrase(topic, phrase, entry))
-    for entry in tables_of(file, "phrases", problems, optional=True):
+    for entry in parse_values.tables_of(file, "phrases", problems, optional=True):
         phrases.append(reader.phrase(entry, "phrases"))
         if not phrases[-1].say:
             problems.add("a phrase needs `say`", entry.place, "write `say: [TEMPLATE]`")
@@ -112,8 +101,8 @@ def parse_parts(file: YamlMapping, problems: Problems) -> list[IndexedPhrase]:
 
 def parse_synonyms(file: YamlMapping, problems: Problems) -> list[tuple[str, ...]]:
     """Return each term together with its synonyms."""
-    synonyms = mapping_or_empty(file, "synonyms", problems)
-    groups = [(key.text, *texts_of(synonyms, key.text, problems)) for key, _ in synonyms.pairs]
+    synonyms = parse_values.mapping_or_empty(file, "synonyms", problems)
+    groups = [(key.text, *parse_values.texts_of(synonyms, key.text, problems)) for key, _ in synonyms.pairs]
     for group in groups:
         if len(group) < 2 or not all(any(character.isalnum() for character in term) for term in group):
             problems.add(f"`{group[0]}` needs synonyms, each with a word", place_of(synonyms, group[0]), "write `term: [other term]`")
@@ -126,7 +115,7 @@ def parse_by_near(key: str, file: YamlMapping, problems: Problems) -> list[Index
 
 
 def _read_entries(file: YamlMapping, key: str, problems: Problems) -> list[Phrase]:
-    entries = tables_of(file, key, problems, optional=True)
+    entries = parse_values.tables_of(file, key, problems, optional=True)
     if not entries:
         return []
     # `parse_phrases` reports the mistakes in the file's terms and context.
@@ -172,7 +161,7 @@ class _PhraseReader:
         self.problems = problems
         self.terms = dict(_common_terms() if common is None else common)
         self.context = parse_scope(file, "context", problems)
-        for name, node in mapping_or_empty(file, "terms", problems).pairs:
+        for name, node in parse_values.mapping_or_empty(file, "terms", problems).pairs:
             self.terms[name.text] = next(self._parse_templates(node), ())
 
     def phrase(self, entry: YamlMapping, kind: str) -> Phrase:
@@ -184,9 +173,9 @@ class _PhraseReader:
             sets = used + (sets or ())
         if kind == "implied" and sets:
             # This reports a missing reason.
-            text_of(entry, "because", problems)
+            parse_values.text_of(entry, "because", problems)
         say = entry.get("phrases" if kind == "topics" else "say")
-        reads_as = text_if_present(entry, "reads_as", problems)
+        reads_as = parse_values.text_if_present(entry, "reads_as", problems)
         return Phrase(
             place=entry.place,
             say=tuple(self._parse_templates(say)),
@@ -198,22 +187,22 @@ class _PhraseReader:
             implies=self._parse_settings(entry, "implies") or (),
             denied=self._parse_settings(entry, "denied"),
             differ=tuple(self._parse_differences(entry)),
-            cue=one_of(text_or_empty(entry, "cue"), PART_CUES if kind == "parts" else CUES, entry, "cue", problems),
+            cue=one_of(parse_values.text_or_empty(entry, "cue"), PART_CUES if kind == "parts" else CUES, entry, "cue", problems),
             reads_as=self._parse_formula(reads_as, entry) if "$" in reads_as else reads_as,
             release_of=self._parse_family(entry),
-            unknown=flag_of(entry, "unknown", problems),
-            weak=flag_of(entry, "weak", problems),
-            clustered=optional_flag(entry, "clustered", problems),
-            because=text_or_empty(entry, "because"),
-            provided=text_or_empty(entry, "provided"),
+            unknown=parse_values.flag_of(entry, "unknown", problems),
+            weak=parse_values.flag_of(entry, "weak", problems),
+            clustered=parse_values.optional_flag(entry, "clustered", problems),
+            because=parse_values.text_or_empty(entry, "because"),
+            provided=parse_values.text_or_empty(entry, "provided"),
             tries=tuple(self._parse_tries(entry)),
-            alone=None if entry.get("alone") is None else tuple(texts_of(entry, "alone", problems)),
+            alone=None if entry.get("alone") is None else tuple(parse_values.texts_of(entry, "alone", problems)),
             pair=tuple(self._parse_field(item) for item in as_list(entry.get("pair")) if _text(item) != "any"),
-            keeps=choice_of(entry, "keeps", KEEPS, problems) if kind == "pairs" else "",
+            keeps=parse_values.choice_of(entry, "keeps", KEEPS, problems) if kind == "pairs" else "",
             other={field: self._parse_field(node) for field, node in self._parse_field_pairs(entry, "other")},
-            matches=tuple(texts_of(entry, "matches", problems)),
-            does_not_match=tuple(texts_of(entry, "not", problems)),
-            key_for=one_of(text_or_empty(entry, "key_for"), KEY_KINDS, entry, "key_for", problems),
+            matches=tuple(parse_values.texts_of(entry, "matches", problems)),
+            does_not_match=tuple(parse_values.texts_of(entry, "not", problems)),
+            key_for=one_of(parse_values.text_or_empty(entry, "key_for"), KEY_KINDS, entry, "key_for", problems),
         )
 
     def _parse_templates(self, node: YamlNode | None) -> Iterator[Template]:
@@ -236,7 +225,7 @@ class _PhraseReader:
         return name
 
     def _parse_field_pairs(self, entry: YamlMapping, key: str) -> Iterator[tuple[str, YamlNode]]:
-        for name, node in mapping_or_empty(entry, key, self.problems).pairs:
+        for name, node in parse_values.mapping_or_empty(entry, key, self.problems).pairs:
             if (name.text in NODE_COUNTS and key in ("sets", "implies")) or self._parse_field(name) in FIELDS:
                 yield name.text, node
 
@@ -274,7 +263,7 @@ class _PhraseReader:
         return Formula(tuple(terms))
 
     def _parse_family(self, entry: YamlMapping) -> tuple[str, str] | None:
-        family = text_if_present(entry, "release_of", self.problems)
+        family = parse_values.text_if_present(entry, "release_of", self.problems)
         if not family:
             return None
         for field in _RELEASE_FIELDS:

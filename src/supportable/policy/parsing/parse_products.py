@@ -13,18 +13,8 @@ from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_entries import families_of, field_of, fields_of, names_of, number_of, table_entries, value_of
 from supportable.policy.parsing.parse_values import choice_of, flag_of, mapping_or_empty, text_of, text_or_empty, text_pairs_of, texts_of
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
+from supportable.policy.tables import products
 from supportable.policy.tables.platform_values import PlatformValue
-from supportable.policy.tables.products import (
-    LAYERS,
-    CandidateValues,
-    ClusterService,
-    ExpiryPhrase,
-    LayerField,
-    Maker,
-    MinorReleases,
-    OtherSystem,
-    ReleaseField,
-)
 
 CANDIDATES: Keys = {"field": required(TEXT), "when": CONDITION, "values": TEXTS, "families": TEXTS, "rank": NUMBER}
 CLUSTER_SERVICE: Keys = {"id": required(TEXT), "built_in": FLAG, "kept_by_plans": FLAG}
@@ -48,34 +38,34 @@ ENDING: Keys = {"says": required(TEXT), "clauses": TEXTS}
 PLATFORM_VALUE: Keys = {"field": required(TEXT), "values": required(TEXTS), "when": CONDITION, "name": TEXT, "replaced_by": TEXT}
 
 
-def parse_candidates(entry: YamlMapping, problems: Problems) -> CandidateValues:
+def parse_candidates(entry: YamlMapping, problems: Problems) -> products.CandidateValues:
     """Return one entry of `candidates`."""
     field = field_of(entry, problems)
     values, families = names_of(entry, "values", field, problems), families_of(entry, field, problems)
     if field and (FIELDS[field].kind != "name" or not (values or families) or "none" in values):
         problems.add("candidates must be named values of a field", entry.place, "list them under `values` or `families`")
-    return CandidateValues(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems))
+    return products.CandidateValues(field, parse_scope(entry, "when", problems), values, families, number_of(entry, "rank", problems))
 
 
-def parse_cluster_service(entry: YamlMapping, problems: Problems) -> ClusterService:
+def parse_cluster_service(entry: YamlMapping, problems: Problems) -> products.ClusterService:
     """Return one entry of `cluster_services`."""
-    return ClusterService(
+    return products.ClusterService(
         id=choice_of(entry, "id", FIELDS["cluster.service"].values, problems),
         built_in=flag_of(entry, "built_in", problems),
         kept_by_plans=flag_of(entry, "kept_by_plans", problems),
     )
 
 
-def parse_other_system(entry: YamlMapping, problems: Problems) -> OtherSystem:
+def parse_other_system(entry: YamlMapping, problems: Problems) -> products.OtherSystem:
     """Return one entry of `other_systems`; without `words` the name is looked for."""
     name = text_of(entry, "name", problems)
     words = tuple(filter(None, texts_of(entry, "words", problems))) or (name,)
-    return OtherSystem(name, words, flag_of(entry, "dated", problems), text_or_empty(entry, "collect"))
+    return products.OtherSystem(name, words, flag_of(entry, "dated", problems), text_or_empty(entry, "collect"))
 
 
-def parse_release_field(entry: YamlMapping, problems: Problems) -> ReleaseField:
+def parse_release_field(entry: YamlMapping, problems: Problems) -> products.ReleaseField:
     """Return one entry of `release_fields`."""
-    return ReleaseField(field_of(entry, problems), text_of(entry, "name", problems))
+    return products.ReleaseField(field_of(entry, problems), text_of(entry, "name", problems))
 
 
 def parse_system_role(entry: YamlMapping, problems: Problems) -> SystemRole:
@@ -85,28 +75,28 @@ def parse_system_role(entry: YamlMapping, problems: Problems) -> SystemRole:
     return SystemRole(tuple(map(str.casefold, names)), versions, families)
 
 
-def parse_layer(entry: YamlMapping, problems: Problems) -> LayerField:
+def parse_layer(entry: YamlMapping, problems: Problems) -> products.LayerField:
     """Return one entry of `layers`."""
-    layer = choice_of(entry, "layer", LAYERS, problems)
+    layer = choice_of(entry, "layer", products.LAYERS, problems)
     field, name = field_of(entry, problems), text_of(entry, "name", problems)
     for placeholder in (placeholder for placeholder in placeholders_of(name) if placeholder not in FIELDS):
         problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
     fields = tuple(dict.fromkeys((field, *placeholders_of(name), *fields_of(entry, "also", problems))))
-    return LayerField(layer, field, name, fields, text_or_empty(entry, "other"))
+    return products.LayerField(layer, field, name, fields, text_or_empty(entry, "other"))
 
 
-def parse_maker(entry: YamlMapping, problems: Problems) -> Maker:
+def parse_maker(entry: YamlMapping, problems: Problems) -> products.Maker:
     """Return one entry of `makers`."""
     issuer, with_system = text_or_empty(entry, "issuer"), flag_of(entry, "with_system", problems)
     name = text_or_empty(entry, "name")
     if (issuer and with_system) or not (issuer or with_system or name):
         problems.add("a maker needs either `issuer` or `with_system`", entry.place, "write `issuer: acme`, or `with_system: true`")
-    return Maker(field_of(entry, problems), parse_scope(entry, "when", problems), issuer, with_system, name)
+    return products.Maker(field_of(entry, problems), parse_scope(entry, "when", problems), issuer, with_system, name)
 
 
-def parse_minor_releases(entry: YamlMapping, problems: Problems) -> MinorReleases:
+def parse_minor_releases(entry: YamlMapping, problems: Problems) -> products.MinorReleases:
     """Return one entry of `minor_releases`."""
-    return MinorReleases(
+    return products.MinorReleases(
         family=choice_of(entry, "family", FIELDS["nodes.os.release"].family_names, problems),
         name=text_of(entry, "name", problems),
         document=text_of(entry, "document", problems),
@@ -134,9 +124,9 @@ def parse_impossible(file: YamlMapping, problems: Problems) -> list[Condition]:
     return conditions
 
 
-def parse_ending(entry: YamlMapping, problems: Problems) -> ExpiryPhrase:
+def parse_ending(entry: YamlMapping, problems: Problems) -> products.ExpiryPhrase:
     """Return one entry of `endings`."""
-    ending = ExpiryPhrase(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems)))
+    ending = products.ExpiryPhrase(text_of(entry, "says", problems), tuple(texts_of(entry, "clauses", problems)))
     for placeholder in unknown_placeholders(ending.says):
         problems.add(f"`{{{placeholder}}}` is not a known placeholder", entry.place, "use a field")
     return ending

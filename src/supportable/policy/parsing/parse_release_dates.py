@@ -19,19 +19,10 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import Family
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
+from supportable.policy.parsing import parse_values
 from supportable.policy.parsing.parse_conditions import parse_field_test
 from supportable.policy.parsing.parse_entries import is_field, value_of
 from supportable.policy.parsing.parse_names import END, entries_of, release_id
-from supportable.policy.parsing.parse_values import (
-    flag_of,
-    mapping_of,
-    mapping_or_empty,
-    optional_text,
-    tables_of,
-    text_of,
-    text_or_empty,
-    texts_of,
-)
 from supportable.policy.parsing.shapes import ANY_TEXTS, TEXT, Keys, required
 from supportable.policy.tables.release_dates import (
     OUT,
@@ -58,7 +49,7 @@ def parse_release_dates(file: YamlMapping, problems: Problems) -> list[DatedRele
     releases = []
     as_of, revision = _parse_dates_from(file, problems)
     for field, group, entry, release_node in (*_named_releases(file), *_numbered_releases(file)):
-        documents = tuple(texts_of(group, "document", problems))
+        documents = tuple(parse_values.texts_of(group, "document", problems))
         if entry.get("ends") is not None and not documents:
             problems.add("end dates need a source", place_of(entry, "ends"), "write `document: ID` beside `releases`")
         if not (entry.get(OUT) or entry.get("ends")):
@@ -68,7 +59,7 @@ def parse_release_dates(file: YamlMapping, problems: Problems) -> list[DatedRele
             continue
         release = DatedRelease(
             documents=documents,
-            row=optional_text(entry, "row") or optional_text(entry, "release") or release_node.text,
+            row=parse_values.optional_text(entry, "row") or parse_values.optional_text(entry, "release") or release_node.text,
             field=field,
             value=value,
             narrowed_by=_parse_with(entry, problems),
@@ -77,7 +68,7 @@ def parse_release_dates(file: YamlMapping, problems: Problems) -> list[DatedRele
             as_of=as_of,
             revision=revision,
             planned=_list_planned_ends(entry, problems),
-            short_term=flag_of(entry, SHORT_TERM, problems),
+            short_term=parse_values.flag_of(entry, SHORT_TERM, problems),
         )
         releases.append(release)
     return releases
@@ -91,22 +82,22 @@ def _list_planned_ends(entry: YamlMapping, problems: Problems) -> tuple[str, ...
     planned = []
     for name, node in ends.pairs:
         latest = _list_announcements(node)[-1]
-        if isinstance(latest, YamlMapping) and flag_of(latest, "planned", problems):
+        if isinstance(latest, YamlMapping) and parse_values.flag_of(latest, "planned", problems):
             planned.append(name.text)
     return tuple(planned)
 
 
 def _parse_dates_from(file: YamlMapping, problems: Problems) -> tuple[str, str]:
     """Return the day on which the dates were last compared with their source, and its revision. Either may be empty."""
-    source = mapping_of(file, "dates_from", problems)
+    source = parse_values.mapping_of(file, "dates_from", problems)
     if source is None:
         return "", ""
     check_keys(source, DATES_FROM, problems)
-    text_of(source, "product", problems)
-    day = text_of(source, "as_of", problems)[:10]
+    parse_values.text_of(source, "product", problems)
+    day = parse_values.text_of(source, "as_of", problems)[:10]
     if day and not is_date(day):
         problems.add(f"`{day}` is not a date", place_of(source, "as_of"), "write YYYY-MM-DD")
-    return day, text_or_empty(source, "revision")
+    return day, parse_values.text_or_empty(source, "revision")
 
 
 def find_later_releases(file: YamlMapping, defined: Sequence[Family]) -> list[Family]:
@@ -118,7 +109,7 @@ def find_later_releases(file: YamlMapping, defined: Sequence[Family]) -> list[Fa
     later = []
     may_insert = file.get("dates_from") is not None
     for field, group, entry, release_node in _named_releases(file):
-        name = text_or_empty(group, "family")
+        name = parse_values.text_or_empty(group, "family")
         known_releases: list[str] = []
         for family in defined:
             if (family.field, family.name) == (field, name):
@@ -139,7 +130,7 @@ def find_later_releases(file: YamlMapping, defined: Sequence[Family]) -> list[Fa
 
 def _named_releases(file: YamlMapping) -> Iterator[tuple[str, YamlMapping, YamlMapping, YamlScalar]]:
     """Yield the field, family, entry and id of each release under `values`. `parse_names` reports mistakes in their structure."""
-    values = mapping_or_empty(file, "values", Problems())
+    values = parse_values.mapping_or_empty(file, "values", Problems())
     for field in (key.text for key, _ in values.pairs if key.text in FIELDS):
         for family in entries_of(values, field, "id", Problems()):
             for entry in entries_of(family, "releases", "release", Problems()):
@@ -148,17 +139,17 @@ def _named_releases(file: YamlMapping) -> Iterator[tuple[str, YamlMapping, YamlM
 
 def _numbered_releases(file: YamlMapping) -> Iterator[tuple[str, YamlMapping, YamlMapping, YamlScalar]]:
     """Yield the same for `numbered_releases`, whose mistakes `parse_procedures` reports."""
-    for group in tables_of(file, "numbered_releases", Problems(), optional=True):
-        field = text_or_empty(group, "field")
+    for group in parse_values.tables_of(file, "numbered_releases", Problems(), optional=True):
+        field = parse_values.text_or_empty(group, "field")
         if field not in FIELDS:
             continue
-        for entry in tables_of(group, "releases", Problems()):
+        for entry in parse_values.tables_of(group, "releases", Problems()):
             if isinstance(release_node := entry.get("release"), YamlScalar):
                 yield field, group, entry, release_node
 
 
 def _parse_with(entry: YamlMapping, problems: Problems) -> tuple[Cell, ...]:
-    tests = mapping_or_empty(entry, "with", problems)
+    tests = parse_values.mapping_or_empty(entry, "with", problems)
     return tuple(parse_cell(key.text, node, problems) for key, node in tests.pairs if is_field(key.text, key.place, problems))
 
 
@@ -174,7 +165,7 @@ def parse_cell(field: str, node: YamlNode, problems: Problems) -> Cell:
 def _parse_ends(entry: YamlMapping, problems: Problems) -> dict[str, tuple[ValidityPeriod, ...]]:
     """Return the history of each end. A date counts as withdrawn on the day on which the next one was published."""
     ends = {}
-    ends_entry = mapping_or_empty(entry, "ends", problems)
+    ends_entry = parse_values.mapping_or_empty(entry, "ends", problems)
     for name, node in ends_entry.pairs:
         history = [_parse_end(item, problems) for item in _list_announcements(node)]
         published = [dates.published or "" for dates in history]
@@ -212,13 +203,13 @@ def _parse_day(entry: YamlMapping, key: str, problems: Problems) -> str | None:
 
 def parse_rows_from(table: YamlMapping, columns: Sequence[str], own_releases: Sequence[DatedRelease], problems: Problems) -> list[Row]:
     """Return the rows that a table takes from the entries for releases. `own_releases` are the releases of the table's pack."""
-    entry = mapping_of(table, "rows_from", problems)
+    entry = parse_values.mapping_of(table, "rows_from", problems)
     if entry is None:
         return []
     check_keys(entry, ROWS_FROM, problems)
-    documents = texts_of(entry, "document", problems) or [text_or_empty(table, "document")]
-    until, only = (tuple(texts_of(entry, key, problems)) for key in ("until", "only"))
-    request = RowsFrom(tuple(documents), until, text_or_empty(entry, "after"), only)
+    documents = parse_values.texts_of(entry, "document", problems) or [parse_values.text_or_empty(table, "document")]
+    until, only = (tuple(parse_values.texts_of(entry, key, problems)) for key in ("until", "only"))
+    request = RowsFrom(tuple(documents), until, parse_values.text_or_empty(entry, "after"), only)
     releases = releases_of(documents, own_releases)
     if only and not any(release in own_releases for release in releases):
         # The other pack may have been replaced by a copy that lacks these rows.

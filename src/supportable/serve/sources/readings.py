@@ -17,19 +17,8 @@ from supportable.formatting.status import shown_status
 from supportable.serve import clock
 from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
-from supportable.serve.storage import joined, keys
+from supportable.serve.storage import collection_dates, joined, keys
 from supportable.serve.storage.answers import system_id
-from supportable.serve.storage.collection_dates import (
-    dates_of_reports,
-    dates_to_store,
-    losses_to_store,
-    machines_to_store,
-    parse_stored_dates,
-    parse_stored_losses,
-    set_aside_to_store,
-    with_machines,
-    with_set_aside,
-)
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json, with_collected, with_deployment_name
 from supportable.serve.storage.sources import AnswerSource
@@ -91,10 +80,14 @@ class DeploymentStore(NamedTuple):
     def _with_report_dates(self, deployment: str, evidence: StoredEvidence) -> StoredEvidence:
         """Return the current facts of a deployment with the dates of the uploads that they cite, and of its nodes' last reports."""
         facts = evidence.reading.deployment
-        reported = dates_of_reports(self.database, deployment)
-        records = (*parse_stored_dates(dates_to_store(facts)), *reported, *parse_stored_losses(losses_to_store(facts)))
-        records = with_set_aside(records, set_aside_to_store(facts))
-        return with_collected(evidence, with_machines(records, machines_to_store(facts)))
+        reported = collection_dates.dates_of_reports(self.database, deployment)
+        records = (
+            *collection_dates.parse_stored_dates(collection_dates.dates_to_store(facts)),
+            *reported,
+            *collection_dates.parse_stored_losses(collection_dates.losses_to_store(facts)),
+        )
+        records = collection_dates.with_set_aside(records, collection_dates.set_aside_to_store(facts))
+        return with_collected(evidence, collection_dates.with_machines(records, collection_dates.machines_to_store(facts)))
 
     def follow_join(self, deployment: str) -> str:
         """Return the deployment that one is joined into, or else itself."""

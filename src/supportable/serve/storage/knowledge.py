@@ -45,17 +45,7 @@ from supportable.facts.snapshot import plain_program, program_from, restore_snap
 from supportable.facts.updating import without_foreign_release
 from supportable.serve.identifying.nodes import is_placeholder
 from supportable.serve.refusals import Refusal
-from supportable.serve.storage.collection_dates import (
-    dates_to_store,
-    losses_to_store,
-    machines_to_store,
-    parse_configuration_losses,
-    parse_stored_dates,
-    parse_stored_losses,
-    set_aside_to_store,
-    with_machines,
-    with_set_aside,
-)
+from supportable.serve.storage import collection_dates
 
 BYTES_MAX = 2_000_000
 ITEMS_MAX = 100
@@ -146,10 +136,10 @@ def evidence_to_json(evidence: StoredEvidence) -> str:
     optional = {
         "mentioned": _store_observations(reading.asides.mentioned),
         "outsiders": _store_observations(reading.asides.non_member_servers),
-        "collected": dates_to_store(reading.deployment),
-        "lost": losses_to_store(reading.deployment),
-        "set_aside": set_aside_to_store(reading.deployment),
-        "machines": machines_to_store(reading.deployment),
+        "collected": collection_dates.dates_to_store(reading.deployment),
+        "lost": collection_dates.losses_to_store(reading.deployment),
+        "set_aside": collection_dates.set_aside_to_store(reading.deployment),
+        "machines": collection_dates.machines_to_store(reading.deployment),
         "disputes": _disputes_to_store(evidence),
         "overruled": [[program and plain_program(program) for program in entry] for entry in evidence.overruled],
         "chosen_main": evidence.chosen_main and plain_program(evidence.chosen_main),
@@ -206,10 +196,13 @@ def evidence_from_json(text: str) -> StoredEvidence:
     converted = (write_program(dict(phrase.values), phrase.source._replace(place=None)) for phrase in instances)
     deployment = deployment.with_programs((*deployment.programs, *converted))
     waivers = tuple(map(_load_waiver, plain["waivers"]))
-    collected = (*parse_stored_dates(plain.get("collected", ())), *parse_stored_losses(plain.get("lost", ())))
-    collected = with_set_aside(collected, plain.get("set_aside", ()))
-    collected = with_machines(collected, plain.get("machines", {}))
-    unsettled = (*deployment.unclear_inputs, *parse_configuration_losses(plain.get("lost", ())))
+    collected = (
+        *collection_dates.parse_stored_dates(plain.get("collected", ())),
+        *collection_dates.parse_stored_losses(plain.get("lost", ())),
+    )
+    collected = collection_dates.with_set_aside(collected, plain.get("set_aside", ()))
+    collected = collection_dates.with_machines(collected, plain.get("machines", {}))
+    unsettled = (*deployment.unclear_inputs, *collection_dates.parse_configuration_losses(plain.get("lost", ())))
     outsiders, installed = _separate_installed(_load_observations(plain.get("outsiders", ())))
     deployment = deployment.with_programs((*deployment.programs, *installed, *_list_noted_releases(plain)))
     asides = EvidenceExtras(mentioned=_load_observations(plain.get("mentioned", ())), non_member_servers=outsiders)

@@ -24,21 +24,11 @@ from supportable.answer.endings import Ending
 from supportable.answer.groups import Group
 from supportable.facts.item_names import item_key
 from supportable.serve.identifying.identity import identity_from_json
+from supportable.serve.storage import summaries
 from supportable.serve.storage.acceptances import accepted_condition
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.groups import NEXT_END, Cutoffs, group_expression, overdue_condition
 from supportable.serve.storage.orders import DEFAULT_SORT, ORDERS, WITHIN_GROUPS
-from supportable.serve.storage.summaries import (
-    END,
-    PROBLEM,
-    PRODUCT,
-    QUESTION,
-    RISK,
-    STATUSES,
-    AnswerSummary,
-    summary_from_json,
-    to_filter_term,
-)
 
 _LAST = "\U0010ffff"
 """Sorts after any other character."""
@@ -94,11 +84,11 @@ class Selection(NamedTuple):
     def includes_joined(self) -> bool:
         return self.every_row or bool(self.fleet)
 
-    def end_of(self, summary: AnswerSummary) -> Ending | None:
+    def end_of(self, summary: summaries.AnswerSummary) -> Ending | None:
         """Return the first end of support of a selected system that matches the filter."""
         first, last = self.days or ("", _LAST)
         for ending in summary.endings:
-            if first <= ending.day <= last and self.ending in ("", to_filter_term(ending.text)):
+            if first <= ending.day <= last and self.ending in ("", summaries.to_filter_term(ending.text)):
                 return ending
         return None
 
@@ -114,7 +104,7 @@ class AnsweredSystem(NamedTuple):
     deployment: str
     day: str
     policy: str
-    summary: AnswerSummary
+    summary: summaries.AnswerSummary
     facts: str
     seen_at: str
     seen_by: str
@@ -220,14 +210,14 @@ def _answer_conditions(selection: Selection) -> Where:
 
 def _list_required_terms(selection: Selection) -> list[Where]:
     """Return the conditions on each term `t` that an answer must have. Only ends of support have a day."""
-    undated = {RISK: selection.risk, QUESTION: selection.question, PRODUCT: selection.product}
+    undated = {summaries.RISK: selection.risk, summaries.QUESTION: selection.question, summaries.PRODUCT: selection.product}
     terms = [_term_conditions(kind).add("t.day = ''").equal(t_term=text) for kind, text in undated.items() if text]
     if selection.problem:
         # Counts give a problem without the names of nodes, and a system's own answer with them.
-        either = Where("t.tenant = 'local' AND t.kind IN (?, ?) AND t.day = ''", PROBLEM, RISK)
+        either = Where("t.tenant = 'local' AND t.kind IN (?, ?) AND t.day = ''", summaries.PROBLEM, summaries.RISK)
         terms.append(either.equal(t_term=selection.problem))
     if selection.days or selection.ending:
-        terms.append(_add_end_conditions(_term_conditions(END), selection))
+        terms.append(_add_end_conditions(_term_conditions(summaries.END), selection))
     return terms
 
 
@@ -343,7 +333,7 @@ def _make_tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
         counts_by_key.setdefault((day, text), {})[status] = count
     tallies = []
     for (day, text), counts in counts_by_key.items():
-        worst_first = {status: counts[status] for status in STATUSES if status in counts}
+        worst_first = {status: counts[status] for status in summaries.STATUSES if status in counts}
         tallies.append(Tally(day, text, worst_first))
     return sorted(tallies, key=lambda tally: (tally.day, -tally.total, tally.text))
 
@@ -361,7 +351,7 @@ def by_term(database: Database, selection: Selection, kind: str) -> list[Tally]:
     """Count the systems by problem, question or product, most frequent first; or by selected end of support, earliest first."""
     tables, where, weight = tables_for_counting(selection)
     where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", kind)
-    if kind == END:
+    if kind == summaries.END:
         _add_end_conditions(where, selection)
     query = f"SELECT t.day, t.term, a.status, sum({weight}) FROM {tables} CROSS JOIN answer_terms t WHERE {where} GROUP BY 1, 2, 3"
     return _make_tallies(database.rows(query, *where.values))
@@ -392,10 +382,10 @@ def list_filter_values(database: Database, selection: Selection, kind: str, maxi
         column, tables = "s.owner", f"{table_of_owners} s CROSS JOIN answers a"
         where.add("s.tenant = 'local'")
     else:
-        column = "t.day" if kind == END else "t.term"
+        column = "t.day" if kind == summaries.END else "t.term"
         tables = f"answer_terms t CROSS JOIN {tables}"
         where.add("t.tenant = 'local' AND t.kind = ? AND t.answer = a.id", kind)
-        if kind != END:
+        if kind != summaries.END:
             where.add("t.day = ''")
     first = f"SELECT {column} FROM {tables} WHERE {where} AND {column} > '' ORDER BY {column} LIMIT 1"
     following = f"SELECT {column} FROM {tables} WHERE {where} AND {column} > found.value ORDER BY {column} LIMIT 1"
@@ -440,7 +430,7 @@ def list_systems(
         SELECT s.id, s.name, s.owner, a.fleet, coalesce(f.name, ''), coalesce(r.deployment, ''), r.day, r.policy,
             a.summary, s.facts, r.seen_at, r.seen_by, s.names, {", ".join(order.columns)}
         FROM {tables} LEFT JOIN fleets f ON f.tenant = r.tenant AND f.id = r.fleet WHERE {where} {order.clause}"""
-    parse_summary = lru_cache(1)(summary_from_json)  # Neighbours in a list often share their answer.
+    parse_summary = lru_cache(1)(summaries.summary_from_json)  # Neighbours in a list often share their answer.
     place_at = AnsweredSystem._fields.index("place")
     fetch = database.rows if limit else database.each
     for row in fetch(query, *where.values):

@@ -12,17 +12,7 @@ from typing import Any, NamedTuple
 
 from supportable.case.duties.grounds import GROUNDS, NO_GROUND
 from supportable.case.duties.rules import CASE_ENDS
-from supportable.case.log.command_types import (
-    CaseCommand,
-    CloseCase,
-    FulfilRequest,
-    MakeRequest,
-    PerformAct,
-    RecordEntry,
-    RecordReply,
-    ReopenCase,
-    RetractEntry,
-)
+from supportable.case.log import command_types
 from supportable.case.log.next_step import OWN_PRODUCT
 from supportable.case.log.record_details import PRIORITIES
 from supportable.policy.engine.clauses import PARTIES, VENDORS
@@ -164,23 +154,23 @@ def party_of(given: Mapping[str, Any]) -> str:
     return PROVIDER
 
 
-def command_of(given: Mapping[str, Any], when: str) -> CaseCommand:
+def command_of(given: Mapping[str, Any], when: str) -> command_types.CaseCommand:
     """Return the command for an entry that depends only on its own inputs."""
     kind, by = given["kind"], party_of(given)
     inputs = {field.name: given[field.name] for field in INPUTS_BY_KIND[kind]}
     match kind:
         case "act":
-            return PerformAct(when=when, **inputs)
+            return command_types.PerformAct(when=when, **inputs)
         case "ask":
-            return MakeRequest(by=by, when=when, **inputs)
+            return command_types.MakeRequest(by=by, when=when, **inputs)
         case "arrived":
-            return FulfilRequest(by=by, when=when, **inputs)
+            return command_types.FulfilRequest(by=by, when=when, **inputs)
         case "reply":
-            return RecordReply(when=when, **inputs)
+            return command_types.RecordReply(when=when, **inputs)
         case "close":
-            return CloseCase(by=by, when=when, **inputs)
+            return command_types.CloseCase(by=by, when=when, **inputs)
         case "correct":
-            return RetractEntry(event=inputs["event"], why=inputs["text"], by=by, when=when)
+            return command_types.RetractEntry(event=inputs["event"], why=inputs["text"], by=by, when=when)
         case "reopen":
-            return ReopenCase(why=inputs["text"], by=by, when=when)
-    return RecordEntry(what=kind, by=by, when=when, details=inputs)
+            return command_types.ReopenCase(why=inputs["text"], by=by, when=when)
+    return command_types.RecordEntry(what=kind, by=by, when=when, details=inputs)

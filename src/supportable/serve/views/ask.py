@@ -23,23 +23,8 @@ from supportable.case.advice.advice import advise
 from supportable.errors import SupportableError
 from supportable.evidence.plain_values import Answers
 from supportable.serve import clock
-from supportable.serve.use_cases import deployments
+from supportable.serve.use_cases import deployments, questions
 from supportable.serve.use_cases.intake import has_facts, read_sent_output
-from supportable.serve.use_cases.questions import (
-    ANSWERS,
-    AS_OF,
-    FIELD,
-    FREE_TEXT_ANSWER,
-    OUTPUT,
-    RULE,
-    TICK_BOXES,
-    VALUE,
-    WORDS,
-    answers_of,
-    answers_to_undo,
-    typed_answer,
-    with_later_answers,
-)
 from supportable.serve.views.answer import FormTarget, answer_values
 from supportable.serve.views.frame import go_to, show
 from supportable.serve.views.overview import overview
@@ -53,12 +38,12 @@ EXAMPLES = (
     "Which SQL Server runs on Windows Server 2025?",
     "Microsoft says we must remove Veritas before they help with Exchange. Can they?",
 )
-_QUESTION_INPUTS = (WORDS, ANSWERS, AS_OF, RULE)
+_QUESTION_INPUTS = (questions.WORDS, questions.ANSWERS, questions.AS_OF, questions.RULE)
 
 
 def _home_page(call: Call) -> Response:
     has_question = bool(call.given.get("words"))
-    has_new_reply = any(call.given.get(reply.name) for reply in (FIELD, *TICK_BOXES))
+    has_new_reply = any(call.given.get(reply.name) for reply in (questions.FIELD, *questions.TICK_BOXES))
     if has_question and has_new_reply:
         # Move the reply into `answers`, so that the URL has one form for all of them.
         return _go_to_question(call, _make_advice(call).answers)
@@ -67,7 +52,7 @@ def _home_page(call: Call) -> Response:
         call,
         "ask",
         examples=EXAMPLES,
-        as_of=AS_OF,
+        as_of=questions.AS_OF,
         save_fields=(deployments.NAME, deployments.owner_field(call)),
         given=call.given,
         **values,
@@ -81,16 +66,16 @@ def _go_to_question(call: Call, answers: Answers) -> Response:
 def _make_advice(call: Call) -> Advice:
     """Answer the question. A typed reply can be read only once the follow-up question is known, so it takes a second round."""
     ask = partial(call.console.advisor.ask, call["words"], as_of=call["as_of"] or None, rule=call["rule"] or None)
-    advice = ask(answers=answers_of(call.given))
-    typed = typed_answer(call.given, advice)
-    return ask(answers=with_later_answers(advice.answers, typed)) if typed else advice
+    advice = ask(answers=questions.answers_of(call.given))
+    typed = questions.typed_answer(call.given, advice)
+    return ask(answers=questions.with_later_answers(advice.answers, typed)) if typed else advice
 
 
 def _values_of_answer(call: Call) -> dict[str, Any]:
     advice = _make_advice(call)
     query = {name: call[name] for name in ("words", "as_of", "rule")}
     undo_links = []
-    for text, other_answers in answers_to_undo(advice.answers):
+    for text, other_answers in questions.answers_to_undo(advice.answers):
         encoded = json.dumps(other_answers) if other_answers else ""
         undo_links.append((text, address(**query, answers=encoded)))
     target = FormTarget("/", {**query, "answers": json.dumps(advice.answers)}, is_saved=False, output_action="/output")
@@ -143,8 +128,10 @@ def _show_again(call: Call) -> Response:
 
 def _read_output(call: Call) -> Response:
     """Read pasted command output as the reply to a follow-up question."""
-    advice = call.console.advisor.ask(call["words"], answers=answers_of(call.given), as_of=call["as_of"] or None, rule=call["rule"] or None)
-    answers = with_later_answers(advice.answers, read_sent_output(call, advice).require_answers())
+    advice = call.console.advisor.ask(
+        call["words"], answers=questions.answers_of(call.given), as_of=call["as_of"] or None, rule=call["rule"] or None
+    )
+    answers = questions.with_later_answers(advice.answers, read_sent_output(call, advice).require_answers())
     return _go_to_question(call, answers)
 
 
@@ -153,7 +140,12 @@ def _save(call: Call) -> Response:
 
 
 ROUTES = (
-    Route("GET /", _home_page, (*_QUESTION_INPUTS, *TICK_BOXES, FREE_TEXT_ANSWER, FIELD, VALUE), show_again=_show_again),
-    Route("POST /output", _read_output, (*_QUESTION_INPUTS, FIELD, OUTPUT), needs="read", show_again=_show_again),
-    Route("POST /", _save, (WORDS, ANSWERS, deployments.NAME, deployments.OWNER), show_again=_show_again),
+    Route(
+        "GET /",
+        _home_page,
+        (*_QUESTION_INPUTS, *questions.TICK_BOXES, questions.FREE_TEXT_ANSWER, questions.FIELD, questions.VALUE),
+        show_again=_show_again,
+    ),
+    Route("POST /output", _read_output, (*_QUESTION_INPUTS, questions.FIELD, questions.OUTPUT), needs="read", show_again=_show_again),
+    Route("POST /", _save, (questions.WORDS, questions.ANSWERS, deployments.NAME, deployments.OWNER), show_again=_show_again),
 )

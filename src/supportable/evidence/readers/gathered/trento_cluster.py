@@ -17,17 +17,10 @@ from collections.abc import Iterator
 from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.signs import read_setting_signs
+from supportable.evidence.readers.pacemaker import pacemaker_resources
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_options import option_facts
-from supportable.evidence.readers.pacemaker.pacemaker_resources import (
-    Resource,
-    is_stopped,
-    normalise_agent,
-    observe_no_resources,
-    parse_operation,
-    resource_facts,
-)
 from supportable.evidence.readers.pacemaker.pacemaker_values import parse_field_value
 from supportable.evidence.readers.pacemaker.sysconfig_sbd import count_sbd_disks
 from supportable.evidence.readers.parsing.completeness import observe_nodes
@@ -91,24 +84,26 @@ def _resource_facts(section: YamlNode | None, members: list[str], file: str) -> 
         resources.append(_make_resource(node_at(clone, "Primitive") or clone, clone, file)._replace(cloned=True))
     # The agent always writes this key, with `null` for an empty list.
     primitives = node_at(section, "Primitives")
-    yield from resource_facts(resources, whole=primitives is not None)
+    yield from pacemaker_resources.resource_facts(resources, whole=primitives is not None)
     if primitives is not None:
         source = Source(file, line_of(primitives), "primitives of class stonith")
-        yield from observe_no_resources(resources, source)
+        yield from pacemaker_resources.observe_no_resources(resources, source)
         yield from fencing_facts(resources, source, FencingDetail.DEVICES, members=members)
 
 
-def _make_resource(primitive: YamlNode, parent: YamlNode | None, file: str) -> Resource:
+def _make_resource(primitive: YamlNode, parent: YamlNode | None, file: str) -> pacemaker_resources.Resource:
     """Convert one resource. `parent` is its group or clone, if it has one."""
     agent = ":".join(text_at(primitive, key) for key in ("Class", "Provider", "Type"))
-    return Resource(
+    return pacemaker_resources.Resource(
         text_at(primitive, "Id"),
-        normalise_agent(agent),
+        pacemaker_resources.normalise_agent(agent),
         Source(file, line_of(node_at(primitive, "Type") or primitive)),
         _read_settings(primitive, "InstanceAttributes"),
-        disabled=is_stopped(_read_settings(primitive, "MetaAttributes"), _read_settings(parent, "MetaAttributes")),
+        disabled=pacemaker_resources.is_stopped(_read_settings(primitive, "MetaAttributes"), _read_settings(parent, "MetaAttributes")),
         parents=() if parent is None else (text_at(parent, "Id"),),
-        operations=tuple(parse_operation(text_at(row, "Name"), {}) for row in objects_in(node_at(primitive, "Operations"))),
+        operations=tuple(
+            pacemaker_resources.parse_operation(text_at(row, "Name"), {}) for row in objects_in(node_at(primitive, "Operations"))
+        ),
     )
 
 

@@ -14,14 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.evidence.readers.pacemaker.pacemaker_options import (
-    OLDER_NAMES,
-    OPTIONS,
-    WATCHDOG_TIMEOUTS,
-    WRITTEN_BY_THE_CLUSTER,
-    ignored_options,
-    watchdog_facts,
-)
+from supportable.evidence.readers.pacemaker import pacemaker_options
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value, parse_score
 from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.evidence.readers.parsing.xml import Element
@@ -38,18 +31,18 @@ def read_options(config: Element, file: str, *, is_pacemaker_1: bool, is_intact:
     """Yield the facts of a `crm_config`. `is_intact` means that no part of the section was cut off or left out."""
     settings, is_complete = _find_settings(config, file, is_intact=is_intact)
     version = settings.get("dc-version")
-    for ignored in ignored_options(settings, version.text if version else ""):
+    for ignored in pacemaker_options.ignored_options(settings, version.text if version else ""):
         settings.pop(ignored, None)
 
-    for field, (option,) in WRITTEN_BY_THE_CLUSTER.items():
+    for field, (option,) in pacemaker_options.WRITTEN_BY_THE_CLUSTER.items():
         if setting := settings.get(option):
             yield from observe_value(field, setting.text, setting.source)
-    for field, spellings in OPTIONS.items():
+    for field, spellings in pacemaker_options.OPTIONS.items():
         field_settings = [settings[spelling] for spelling in spellings if spelling in settings]
-        if not field_settings and OLDER_NAMES.get(field) in settings:
+        if not field_settings and pacemaker_options.OLDER_NAMES.get(field) in settings:
             if not is_pacemaker_1:
                 continue
-            field_settings = [settings[OLDER_NAMES[field]]]
+            field_settings = [settings[pacemaker_options.OLDER_NAMES[field]]]
         if None in field_settings:
             continue
         for setting in filter(None, field_settings):
@@ -58,8 +51,8 @@ def read_options(config: Element, file: str, *, is_pacemaker_1: bool, is_intact:
             yield Observation(field, ABSENT, Source(file, config.line, f"no nvpair {' or '.join(spellings)}"))
 
     known_settings = {option: setting for option, setting in settings.items() if setting is not None}
-    is_timeout_unknown = any(settings[option] is None for option in WATCHDOG_TIMEOUTS if option in settings)
-    yield from watchdog_facts(known_settings, Source(file, config.line), whole=is_complete and not is_timeout_unknown)
+    is_timeout_unknown = any(settings[option] is None for option in pacemaker_options.WATCHDOG_TIMEOUTS if option in settings)
+    yield from pacemaker_options.watchdog_facts(known_settings, Source(file, config.line), whole=is_complete and not is_timeout_unknown)
 
 
 def _find_settings(config: Element, file: str, *, is_intact: bool) -> tuple[_Settings, bool]:

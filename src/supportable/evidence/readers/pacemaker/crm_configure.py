@@ -22,6 +22,7 @@ from typing import NamedTuple
 from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.fencing.records import FencingDetail, Level, LocationScore
 from supportable.evidence.readers.naming.machines import machine_name
+from supportable.evidence.readers.pacemaker import pacemaker_resources
 from supportable.evidence.readers.pacemaker.crm_definitions import Definition, read_definitions
 from supportable.evidence.readers.pacemaker.fencing_levels import cib_levels, crm_levels
 from supportable.evidence.readers.pacemaker.location_scores import cib_placements, crm_placements, widen_shared
@@ -29,16 +30,6 @@ from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribut
 from supportable.evidence.readers.pacemaker.pacemaker_constraints import constraint_facts, crm_constraint
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_options import option_facts
-from supportable.evidence.readers.pacemaker.pacemaker_resources import (
-    Resource,
-    is_stopped,
-    make_bundle,
-    normalise_agent,
-    observe_no_resources,
-    pairs_in,
-    parse_operation,
-    resource_facts,
-)
 from supportable.evidence.readers.parsing.completeness import LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -152,9 +143,9 @@ def _read_resources_and_fencing(
     definitions: list[Definition], attributes: list[Attribute], file: str, *, has_all_resources: bool
 ) -> Iterator[ReaderOutput]:
     resources = list(_list_resources(definitions, file))
-    yield from resource_facts(resources, whole=has_all_resources)
+    yield from pacemaker_resources.resource_facts(resources, whole=has_all_resources)
     if has_all_resources:
-        yield from observe_no_resources(resources, Source(file, definitions[0].line))
+        yield from pacemaker_resources.observe_no_resources(resources, Source(file, definitions[0].line))
     constraints = (crm_constraint(definition.text, Source(file, definition.line)) for definition in definitions)
     yield from constraint_facts(filter(None, constraints), resources)
     first_line = resources[0].source.line if resources else 1
@@ -218,7 +209,7 @@ def _count_strays_above_nodes(definitions: list[Definition]) -> int:
     return 0
 
 
-def _list_resources(definitions: list[Definition], file: str) -> Iterator[Resource]:
+def _list_resources(definitions: list[Definition], file: str) -> Iterator[pacemaker_resources.Resource]:
     """Yield the primitives and bundles. A primitive inherits from its template, its group and its clone."""
     primitives: list[tuple[re.Match[str], int]] = []
     templates: dict[str, re.Match[str]] = {}
@@ -235,38 +226,41 @@ def _list_resources(definitions: list[Definition], file: str) -> Iterator[Resour
         # Without a template, the primitive's own definition is read in its place.
         template = templates.get(primitive["agent"], primitive)
         is_template_missing = template["agent"].startswith("@")
-        pairs = pairs_in(template["settings"]) | pairs_in(primitive["settings"])
+        pairs = pacemaker_resources.pairs_in(template["settings"]) | pacemaker_resources.pairs_in(primitive["settings"])
         operations = _operations(primitive["settings"])
         if template is not primitive:
             operations += _operations(template["settings"])
         parents = [parent_of[name]] if name in parent_of else []
         if parents and parents[0].name in parent_of:  # A group in a clone.
             parents.append(parent_of[parents[0].name])
-        yield Resource(
+        yield pacemaker_resources.Resource(
             name,
-            agent="" if is_template_missing else normalise_agent(template["agent"]),
+            agent="" if is_template_missing else pacemaker_resources.normalise_agent(template["agent"]),
             source=Source(file, line),
             parameters=pairs,
-            disabled=is_stopped(pairs, *(parent.settings for parent in parents)),
+            disabled=pacemaker_resources.is_stopped(pairs, *(parent.settings for parent in parents)),
             parents=tuple(parent.name for parent in parents),
             cloned=any(parent.kind != "group" for parent in parents),
             operations=operations,
         )
     for definition in definitions:
         if definition.text.startswith("bundle "):
-            yield make_bundle(definition.text.split()[1], technology=None, source=Source(file, definition.line))
+            yield pacemaker_resources.make_bundle(definition.text.split()[1], technology=None, source=Source(file, definition.line))
 
 
 def _operations(text: str) -> tuple[tuple[str, bool], ...]:
     """Return the name of each `op NAME SETTINGS` in a definition, and whether it is enabled."""
     _, *parts = _OPERATION.split(text)
-    return tuple(parse_operation(name, pairs_in(settings)) for name, settings in zip(parts[::2], parts[1::2], strict=True))
+    return tuple(
+        pacemaker_resources.parse_operation(name, pacemaker_resources.pairs_in(settings))
+        for name, settings in zip(parts[::2], parts[1::2], strict=True)
+    )
 
 
 def _node_attributes(definitions: list[Definition], file: str) -> Iterator[Attribute]:
     for definition in definitions:
         if node := _NODE.fullmatch(definition.text):
-            for name, text in pairs_in(definition.text).items():
+            for name, text in pacemaker_resources.pairs_in(definition.text).items():
                 yield Attribute(name, text, Source(file, definition.line), node["name"])
 
 
@@ -277,7 +271,7 @@ def _map_parents(definitions: list[Definition]) -> dict[str, _Parent]:
         if match := _PARENT.fullmatch(definition.text):
             kind, name, rest = match.groups()
             children = _AFTER_CHILDREN.split(rest, maxsplit=1)[0].split()
-            parents.update(dict.fromkeys(children, _Parent(kind, name, pairs_in(rest))))
+            parents.update(dict.fromkeys(children, _Parent(kind, name, pacemaker_resources.pairs_in(rest))))
     return parents
 
 

@@ -17,18 +17,10 @@ from collections.abc import Iterator
 
 from supportable.evidence.fencing.records import FencingDetail
 from supportable.evidence.readers.naming.machines import machine_name
+from supportable.evidence.readers.pacemaker import pacemaker_resources
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_health import faults_in_xml
-from supportable.evidence.readers.pacemaker.pacemaker_resources import (
-    Resource,
-    hidden_resource,
-    is_stopped,
-    make_bundle,
-    normalise_agent,
-    observe_no_resources,
-    resource_facts,
-)
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value, parse_boolean
 from supportable.evidence.readers.parsing.xml import Element, read_partial_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -87,16 +79,18 @@ def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iter
     if section is None:
         return
     resources = list(_list_resources(section, evidence.name))
-    yield from resource_facts(resources)
+    yield from pacemaker_resources.resource_facts(resources)
     source = Source(evidence.name, section.line, "resources of class stonith")
     instances = list(section.all("resource"))
     shows_all = configured_count is not None and configured_count.get("number") == str(len(instances))
     if shows_all and not any(parse_boolean(instance.get("orphaned")) for instance in instances):
-        yield from observe_no_resources(resources, Source(evidence.name, section.line))
+        yield from pacemaker_resources.observe_no_resources(resources, Source(evidence.name, section.line))
         yield from fencing_facts(resources, source, FencingDetail.STATUS)
     else:
         # With `--group-by-node`, the active resources are below their nodes.
-        yield from fencing_facts([*_list_resources(root, evidence.name), hidden_resource(source)], source, FencingDetail.EXCERPT)
+        yield from fencing_facts(
+            [*_list_resources(root, evidence.name), pacemaker_resources.hidden_resource(source)], source, FencingDetail.EXCERPT
+        )
 
 
 def _observe_attribute(name: str, element: Element | None, attribute: str, file: str) -> Iterator[Observation]:
@@ -125,16 +119,16 @@ def _read_members(nodes: Element, configured_count: str | None, file: str) -> It
         yield NameList("nodes", tuple(dict.fromkeys(names)), Source(file, nodes.line, "nodes"))
 
 
-def _list_resources(section: Element, file: str) -> Iterator[Resource]:
+def _list_resources(section: Element, file: str) -> Iterator[pacemaker_resources.Resource]:
     """Yield each instance of a resource that is still configured, and the bundles."""
     for instance in section.all("resource"):
         if parse_boolean(instance.get("orphaned")) is not True:
             name = (instance.get("id") or "").partition(":")[0]  # `db:1` is an instance of the clone of `db`.
-            agent = normalise_agent(instance.get("resource_agent") or "")
-            disabled = is_stopped({"target-role": instance.get("target_role") or ""})
-            yield Resource(name, agent, Source(file, instance.line), disabled=disabled)
+            agent = pacemaker_resources.normalise_agent(instance.get("resource_agent") or "")
+            disabled = pacemaker_resources.is_stopped({"target-role": instance.get("target_role") or ""})
+            yield pacemaker_resources.Resource(name, agent, Source(file, instance.line), disabled=disabled)
     for container in section.all("bundle"):
-        yield make_bundle(container.get("id") or "", container.get("type"), Source(file, container.line))
+        yield pacemaker_resources.make_bundle(container.get("id") or "", container.get("type"), Source(file, container.line))
 
 
 READER = Reader(name="crm-mon", reads="the output of `crm_mon --output-as=xml`", recognises=recognises, read=read)

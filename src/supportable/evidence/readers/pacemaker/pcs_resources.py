@@ -12,14 +12,7 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from supportable.evidence.readers.pacemaker.pacemaker_resources import (
-    Resource,
-    is_stopped,
-    make_bundle,
-    normalise_agent,
-    pairs_in,
-    parse_operation,
-)
+from supportable.evidence.readers.pacemaker import pacemaker_resources
 from supportable.evidence.readers.parsing.completeness import Line
 from supportable.facts.fact import Source
 
@@ -46,7 +39,7 @@ class _Block(NamedTuple):
 
     def add(self, text: str) -> None:
         """Add a line below the block's heading. Older versions print an operation on one line, newer ones its settings on the next."""
-        pairs = pairs_in(text)
+        pairs = pacemaker_resources.pairs_in(text)
         self.pairs.update(pairs)
         if operation_start := _OPERATION.match(text):
             self.operations.append((operation_start[1], pairs))
@@ -54,9 +47,9 @@ class _Block(NamedTuple):
             self.operations[-1][1].update(pairs)
 
 
-def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
+def pcs_resources(lines: Iterable[Line], file: str) -> list[pacemaker_resources.Resource]:
     """Return the resources in these lines, whose indentation shows the group or clone that each belongs to."""
-    resources: list[tuple[Resource, list[_Block]]] = []
+    resources: list[tuple[pacemaker_resources.Resource, list[_Block]]] = []
     open_blocks: list[_Block] = []  # The current block, and then those around it.
     for number, line in lines:
         text = line.strip()
@@ -69,18 +62,18 @@ def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
         block = _Block(kind, after_kind.partition(" ")[0], indent=len(line) - len(line.lstrip()), pairs={}, operations=[])
         open_blocks = [block, *(outer for outer in open_blocks if outer.indent < block.indent)][:_DEPTH]
         if resource is not None:
-            agent = normalise_agent(":".join(resource.groups("")[1:]))
-            resources.append((Resource(resource[1], agent, Source(file, number), block.pairs), open_blocks))
+            agent = pacemaker_resources.normalise_agent(":".join(resource.groups("")[1:]))
+            resources.append((pacemaker_resources.Resource(resource[1], agent, Source(file, number), block.pairs), open_blocks))
         elif parent is not None and parent[1] == "Bundle":
-            resources.append((make_bundle(parent[2], None, Source(file, number)), open_blocks))
+            resources.append((pacemaker_resources.make_bundle(parent[2], None, Source(file, number)), open_blocks))
     return [_complete_resource(resource, *blocks) for resource, blocks in resources]
 
 
-def _complete_resource(resource: Resource, block: _Block, *parents: _Block) -> Resource:
+def _complete_resource(resource: pacemaker_resources.Resource, block: _Block, *parents: _Block) -> pacemaker_resources.Resource:
     """Add what is known only once all lines of the resource and of its parents have been read."""
     return resource._replace(
-        disabled=is_stopped(block.pairs, *(parent.pairs for parent in parents)),
+        disabled=pacemaker_resources.is_stopped(block.pairs, *(parent.pairs for parent in parents)),
         parents=tuple(parent.name for parent in parents),
         cloned=any(parent.kind in ("Clone", "Master") for parent in parents),
-        operations=tuple(parse_operation(name, settings) for name, settings in block.operations),
+        operations=tuple(pacemaker_resources.parse_operation(name, settings) for name, settings in block.operations),
     )

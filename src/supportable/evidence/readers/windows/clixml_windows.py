@@ -11,22 +11,9 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 
+from supportable.evidence.readers.naming import windows_releases
 from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, observe_platform
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
-from supportable.evidence.readers.naming.windows_releases import (
-    AZURE_LOCAL,
-    DOMAIN_CONTROLLER,
-    DOMAIN_ROLES,
-    EDITIONS_BY_SKU,
-    SERVER,
-    WORKSTATION,
-    architecture_of,
-    dotnet_of,
-    edition_in,
-    observe_evaluation,
-    server_builds,
-    windows_release_in,
-)
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at, text_of
 from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.facts.fact import ABSENT, Observation, Source
@@ -41,10 +28,10 @@ def named_machine(ps_object: PowerShellObject, *names: str) -> str:
 def operating_system_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from one Win32_OperatingSystem object."""
     product_type = system.get("ProductType")
-    if product_type is None or product_type.number != WORKSTATION:
+    if product_type is None or product_type.number != windows_releases.WORKSTATION:
         yield from _release_facts(system, command, machine)
         yield from _edition_facts(system, command, machine)
-    if product_type is not None and product_type.number == DOMAIN_CONTROLLER:
+    if product_type is not None and product_type.number == windows_releases.DOMAIN_CONTROLLER:
         yield observe_at("nodes.domain_role", "domain-controller", product_type, f"{command}.ProductType", machine)
     version = system.get("Version")
     if version is not None and re.fullmatch(r"[0-9]{1,3}(\.[0-9]{1,6}){2,3}", version.text or ""):
@@ -54,7 +41,7 @@ def operating_system_facts(system: PowerShellObject, command: str, machine: str)
         yield observe_at("nodes.os.service_pack", service_pack.number, service_pack, f"{command}.ServicePackMajorVersion", machine)
     bits = system.get("OSArchitecture")
     if bits is not None:
-        architecture = architecture_of(bits.text or "", text_of(system.get("Caption")))
+        architecture = windows_releases.architecture_of(bits.text or "", text_of(system.get("Caption")))
         if architecture is not None:
             yield observe_at("nodes.os.architecture", architecture, bits, f"{command}.OSArchitecture", machine)
 
@@ -65,24 +52,24 @@ def _with_revision(version: str, system: PowerShellObject) -> str:
     Elsewhere no rule reads it, and the build would contradict the three numbers that other commands print.
     """
     revision = system.word("UBR")
-    is_needed = windows_release_in(system.word("Caption")) == AZURE_LOCAL and version.count(".") == 2
+    is_needed = windows_releases.windows_release_in(system.word("Caption")) == windows_releases.AZURE_LOCAL and version.count(".") == 2
     return f"{version}.{revision}" if is_needed and re.fullmatch("[0-9]{1,6}", revision) else version
 
 
 def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the release. If the caption and the build number disagree, yield both so that the conflict is reported."""
     caption = system.get("Caption")
-    by_caption = windows_release_in(text_of(caption))
+    by_caption = windows_releases.windows_release_in(text_of(caption))
     if by_caption == "windows-server-2003":
         by_caption = _release_of_2003(system)
     if caption is not None and by_caption is not None:
         yield observe_at("nodes.os.release", by_caption, caption, f"{command}.Caption", machine)
-        yield from observe_evaluation(text_of(caption), Source(caption.file, caption.line, f"{command}.Caption"))
+        yield from windows_releases.observe_evaluation(text_of(caption), Source(caption.file, caption.line, f"{command}.Caption"))
 
     build = system.get("BuildNumber")
-    if build is None or by_caption == AZURE_LOCAL:
+    if build is None or by_caption == windows_releases.AZURE_LOCAL:
         return
-    by_build = server_builds().get(build.number or 0)
+    by_build = windows_releases.server_builds().get(build.number or 0)
     if by_build is None or by_build.release == by_caption:
         return
     # Desktops have the same build numbers, so the caption must show a server or, if there is none, the product type.
@@ -90,7 +77,7 @@ def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iter
         is_server = by_caption is not None
     else:
         product_type = system.get("ProductType")
-        is_server = product_type is not None and product_type.number in (DOMAIN_CONTROLLER, SERVER)
+        is_server = product_type is not None and product_type.number in (windows_releases.DOMAIN_CONTROLLER, windows_releases.SERVER)
     if is_server:
         yield observe_at("nodes.os.release", by_build.release, build, f"{command}.BuildNumber", machine)
 
@@ -98,8 +85,8 @@ def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iter
 def _edition_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the edition by the SKU number, and by the caption if that differs."""
     sku, caption = system.get("OperatingSystemSKU"), system.get("Caption")
-    by_sku = EDITIONS_BY_SKU.get(sku.number or 0) if sku is not None else None
-    by_caption = edition_in(text_of(caption))
+    by_sku = windows_releases.EDITIONS_BY_SKU.get(sku.number or 0) if sku is not None else None
+    by_caption = windows_releases.edition_in(text_of(caption))
     if sku is not None and by_sku is not None:
         yield observe_at("nodes.os.edition", by_sku, sku, f"{command}.OperatingSystemSKU", machine)
     if caption is not None and by_caption is not None and by_caption != by_sku:
@@ -117,8 +104,8 @@ def _release_of_2003(system: PowerShellObject) -> str | None:
 def computer_system_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the facts from one Win32_ComputerSystem object."""
     role = system.get("DomainRole")
-    if role is not None and role.number in DOMAIN_ROLES:
-        yield observe_at("nodes.domain_role", DOMAIN_ROLES[role.number], role, f"{command}.DomainRole", machine)
+    if role is not None and role.number in windows_releases.DOMAIN_ROLES:
+        yield observe_at("nodes.domain_role", windows_releases.DOMAIN_ROLES[role.number], role, f"{command}.DomainRole", machine)
     member = system.get("PartOfDomain")
     if member is not None and member.truth is False:
         # Domain then holds the name of a workgroup.
@@ -198,7 +185,7 @@ def dotnet_facts(key: PowerShellObject) -> Iterator[Observation]:
     release = key.get("Release")
     if release is None or key.word("PSChildName").casefold() != "full":
         return
-    if version := dotnet_of(release.number or 0):
+    if version := windows_releases.dotnet_of(release.number or 0):
         yield observe_at("nodes.dotnet", version, release, "registry value Release", named_machine(key))
 
 

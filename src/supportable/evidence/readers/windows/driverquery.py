@@ -14,16 +14,8 @@ from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.parsing import listings
 from supportable.evidence.readers.parsing.completeness import Line, numbered, rejoin_rows
-from supportable.evidence.readers.parsing.listings import (
-    DRIVER_LISTS,
-    DRIVER_STATE,
-    DRIVER_TYPE,
-    GREP_PREFIX,
-    START_MODE,
-    listings_in,
-    stripped_lines,
-)
 from supportable.evidence.readers.parsing.result_tables import split_cells
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -35,10 +27,10 @@ _TITLES = re.compile(r'"?Module Name"?(?:(?P<separator>[,;\t])| {1,20})"?Display
 _QUOTED = re.compile(r'"\w')
 _PAIR = re.compile(r"(Module Name|Display Name|State|Path): {1,40}(.{0,400})")
 _LABELLED = re.compile(r"[^:]{1,40}:(?:\s+(.*))?")
-_ROW = re.compile(GREP_PREFIX + r"(?P<name>[\w.$-]{1,64}) {1,12}(?P<title>\S.{0,21})", re.ASCII)
+_ROW = re.compile(listings.GREP_PREFIX + r"(?P<name>[\w.$-]{1,64}) {1,12}(?P<title>\S.{0,21})", re.ASCII)
 _TYPE = re.compile(r" (?:Kernel|File System)\b")
-_TYPE_CELL = re.compile(rf'(?P<separator>[,;\t])"?{DRIVER_TYPE} ?"?(?P=separator)')
-_STATE = re.compile(rf" {START_MODE} {{1,10}}({DRIVER_STATE})\b")
+_TYPE_CELL = re.compile(rf'(?P<separator>[,;\t])"?{listings.DRIVER_TYPE} ?"?(?P=separator)')
+_STATE = re.compile(rf" {listings.START_MODE} {{1,10}}({listings.DRIVER_STATE})\b")
 _LINK_DATE = re.compile(r"(?:[0-9]{1,4}[./-] ?[0-9]{1,2}[./-].*)?")
 # A path is cut after 48 characters. A shorter one without its extension has lost its end.
 _PATH = re.compile(r"(?:\\\?\?\\|\b)[A-Za-z]:\\(?:.{1,260}?\.(?i:sys)\b|\S.{40,44})")
@@ -50,8 +42,8 @@ _AGAIN = "run `driverquery /v /fo csv` again and save its output"
 
 def recognises(evidence: Evidence) -> bool:
     """Match text with the titles or rows of the table, or with a driver of the list."""
-    lines = [line[:_LINE_MAX] for line in stripped_lines(evidence.head)]
-    if listings_in(lines, *DRIVER_LISTS) or any(map(_TITLES.match, lines)) or _is_english_list(lines):
+    lines = [line[:_LINE_MAX] for line in listings.stripped_lines(evidence.head)]
+    if listings.listings_in(lines, *listings.DRIVER_LISTS) or any(map(_TITLES.match, lines)) or _is_english_list(lines):
         return True
     if evidence.name.rpartition("/")[2].casefold().startswith("driverquery"):
         return bool(_read_drivers(lines, evidence.name))
@@ -96,10 +88,10 @@ def _find_driver_by_position(values: Sequence[Line], file: str) -> Iterator[Soft
     """
     texts = [text for _, text in values]
     for type_index in range(2, len(texts) - 1):
-        if not re.fullmatch(DRIVER_TYPE, texts[type_index]):
+        if not re.fullmatch(listings.DRIVER_TYPE, texts[type_index]):
             continue
         state = _STATE.fullmatch(" " + " ".join(texts[type_index + 1 : type_index + 3]))
-        is_verbose = re.fullmatch(START_MODE, texts[type_index + 1]) is not None
+        is_verbose = re.fullmatch(listings.START_MODE, texts[type_index + 1]) is not None
         name_index = type_index - 3 if is_verbose else type_index - 2
         if name_index >= 0 and (is_verbose or _LINK_DATE.fullmatch(texts[type_index + 1])):
             number, name_cell = values[name_index]

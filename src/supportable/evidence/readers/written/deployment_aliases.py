@@ -21,17 +21,10 @@ from supportable.errors import ErrorDetail
 from supportable.evidence.names.aliases import choose_field, is_read_whole, letters_of, meanings_of
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.written import read_value
+from supportable.evidence.readers.written import deployment_hosts
 from supportable.evidence.readers.written.deployment_applications import choose_main_from_nodes, separate_applications
 from supportable.evidence.readers.written.deployment_details import EDITION, EDITIONS, VERSION, KeyLine
 from supportable.evidence.readers.written.deployment_facts import FactLocation
-from supportable.evidence.readers.written.deployment_hosts import (
-    APPLICATION_FIELDS,
-    counts_vms,
-    is_about_hosts,
-    is_part_of_hosts,
-    shows_a_guest,
-    shows_hosts,
-)
 from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS, RewrittenFile, is_null
 from supportable.evidence.readers.written.deployment_lines import read_lines
 from supportable.evidence.readers.written.deployment_node_lists import Pair, choose_node_list
@@ -84,9 +77,9 @@ class FileRewriter:
 
         # What the file as a whole is about.
         every_line = [*self.lines, *self.node_lines]
-        self.lists_hosts = any(map(shows_hosts, lines))
-        self.has_application = any(line.field in APPLICATION_FIELDS for line in every_line)
-        self.has_guests = any(map(shows_a_guest, every_line))
+        self.lists_hosts = any(map(deployment_hosts.shows_hosts, lines))
+        self.has_application = any(line.field in deployment_hosts.APPLICATION_FIELDS for line in every_line)
+        self.has_guests = any(map(deployment_hosts.shows_a_guest, every_line))
 
         # `rewrite` sets these from the top-level lines, before it rewrites the nodes.
         self.main_lines: list[KeyLine] = []
@@ -94,14 +87,14 @@ class FileRewriter:
 
     def _drop_false_node_lists(self, lines: list[KeyLine]) -> list[KeyLine]:
         """Return the lines without the field `nodes` on those that only seem to list them."""
-        if any(map(shows_a_guest, lines)):
+        if any(map(deployment_hosts.shows_a_guest, lines)):
             # The hosts of a platform are not the nodes of the cluster that runs on it: `hypervisor: {type: ESXi, hosts: 3}`.
             lines = [line.rewrite("notes") if line.field == NODES and HYPERVISOR in line.product_fields else line for line in lines]
         for line in filter(_describes_machines, lines):
             self._leave_unread(line.key.text, line, UNKNOWN_KEY)
         lines = [line for line in lines if not _describes_machines(line)]
-        if any(map(counts_vms, lines)) and is_about_hosts(lines):
-            lines = [line.rewrite(DESCRIPTION) if counts_vms(line) else line for line in lines]
+        if any(map(deployment_hosts.counts_vms, lines)) and deployment_hosts.is_about_hosts(lines):
+            lines = [line.rewrite(DESCRIPTION) if deployment_hosts.counts_vms(line) else line for line in lines]
         return lines
 
     def rewrite(self) -> RewrittenFile:
@@ -137,10 +130,10 @@ class FileRewriter:
         )
 
     def _drop_parts_of_hosts(self, lines: list[KeyLine]) -> list[KeyLine]:
-        runs_hypervisor = any(letters_of(line.key.text) == "os" and shows_hosts(line) for line in lines)
-        names_hypervisor = any(line.field == HYPERVISOR or shows_hosts(line) for line in lines)
+        runs_hypervisor = any(letters_of(line.key.text) == "os" and deployment_hosts.shows_hosts(line) for line in lines)
+        names_hypervisor = any(line.field == HYPERVISOR or deployment_hosts.shows_hosts(line) for line in lines)
         if runs_hypervisor or (names_hypervisor and not self.has_guests):
-            return [line for line in lines if not is_part_of_hosts(line)]
+            return [line for line in lines if not deployment_hosts.is_part_of_hosts(line)]
         return lines
 
     def _list_node_items(self) -> Iterator[YamlMapping]:
@@ -359,7 +352,7 @@ def _list_products_with_release(lines: Sequence[KeyLine]) -> set[object]:
     """Return the applications that a line names together with a release."""
     products: set[object] = set()
     for line in lines:
-        if line.field in APPLICATION_FIELDS and line.text[:1].isalpha():
+        if line.field in deployment_hosts.APPLICATION_FIELDS and line.text[:1].isalpha():
             facts = read_value(line.text, WORKLOAD_PRODUCT).facts
             if WORKLOAD_RELEASE in facts and WORKLOAD_PRODUCT in facts:
                 products.add(facts[WORKLOAD_PRODUCT])

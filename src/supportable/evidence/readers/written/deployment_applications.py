@@ -24,16 +24,10 @@ from supportable.evidence.names.applications import (
     split_applications,
 )
 from supportable.evidence.names.written import Facts, read_value
+from supportable.evidence.readers.written import deployment_software
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_facts import FactLocation
 from supportable.evidence.readers.written.deployment_keys import APPLICATION_COUNT_FIELDS
-from supportable.evidence.readers.written.deployment_software import (
-    are_programs,
-    list_programs_with_facts,
-    list_unknown_software,
-    rewrite_as_fact,
-    split_versioned_names,
-)
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -55,14 +49,14 @@ class SeparatedApplications(NamedTuple):
 def separate_applications(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine] = (), node: str = "") -> SeparatedApplications:
     """Return the lines of a file without its other applications. For the lines of a `node`, `file_lines` has those of the whole file."""
     split_lines = _drop_denials([part for line in lines for part in _split_line(line)])
-    unknown_lines = list_unknown_software(split_lines, file_lines)
+    unknown_lines = deployment_software.list_unknown_software(split_lines, file_lines)
     known_lines = [line for line in split_lines if line not in unknown_lines]
     program_lines = [*_list_other_releases(known_lines, file_lines), *unknown_lines]
     programs = [Program(line.text, FactLocation(line.value.place, line.key.text).source, node=node) for line in program_lines]
-    fact_lines = [] if node else list_programs_with_facts(unknown_lines, split_lines)
+    fact_lines = [] if node else deployment_software.list_programs_with_facts(unknown_lines, split_lines)
     names = [YamlScalar(line.text, line.value.place) for line in unknown_lines if line not in fact_lines]
     kept_lines = [line for line in split_lines if line not in program_lines]
-    kept_lines += map(rewrite_as_fact, fact_lines)
+    kept_lines += map(deployment_software.rewrite_as_fact, fact_lines)
     return SeparatedApplications(kept_lines, programs, names)
 
 
@@ -120,7 +114,7 @@ def _split_line(line: KeyLine) -> Iterator[KeyLine]:
 
 
 def _split_name(name: YamlScalar) -> list[YamlScalar]:
-    texts = split_applications(name.text) or split_versioned_names(name.text) or [name.text.strip()]
+    texts = split_applications(name.text) or deployment_software.split_versioned_names(name.text) or [name.text.strip()]
     return [name._replace(text=text) for text in texts]
 
 
@@ -130,7 +124,7 @@ def _lists_releases(line: KeyLine, pieces: Sequence[YamlScalar]) -> bool:
         # `databases: [sql2014, hr]` has the names of databases.
         return any(" " in piece.text for piece in releases)
     # The reader of values knows a list with one release, such as `[SQL Server 2019, Enterprise]`.
-    return len(releases) > 1 or are_programs([piece.text for piece in pieces])
+    return len(releases) > 1 or deployment_software.are_programs([piece.text for piece in pieces])
 
 
 def _find_stated_main(file_lines: Sequence[KeyLine], lines: Sequence[KeyLine]) -> Facts:

@@ -19,13 +19,8 @@ from supportable.errors import DeploymentFileError, ErrorDetail
 from supportable.evidence.names.own_names import OwnName, names_in_file
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.readers.reader import Evidence, Reader
+from supportable.evidence.readers.written import deployment_keys
 from supportable.evidence.readers.written.deployment_facts import FileEntry
-from supportable.evidence.readers.written.deployment_keys import (
-    COMMENT_KEYS,
-    RewrittenFile,
-    has_usual_keys,
-    is_null,
-)
 from supportable.evidence.readers.written.deployment_mentions import list_mentions
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_walk import DeploymentWalk
@@ -51,7 +46,7 @@ def read(evidence: Evidence) -> list[FileEntry]:
     return [*observations, *infer_unstated(rewritten, observations)] if rewritten else []
 
 
-def infer_unstated(rewritten: RewrittenFile, entries: Sequence[FileEntry]) -> list[Observation | ParsedPhrase]:
+def infer_unstated(rewritten: deployment_keys.RewrittenFile, entries: Sequence[FileEntry]) -> list[Observation | ParsedPhrase]:
     """Return what the observations of a whole file imply, if they name no cluster software and are not about hosts."""
     if any(map(_rules_out_inference, entries)):
         return []
@@ -76,10 +71,10 @@ def deployment_name(evidence: Evidence) -> str | None:
     return name_in(rewritten) if rewritten else None
 
 
-def name_in(rewritten: RewrittenFile) -> str | None:
+def name_in(rewritten: deployment_keys.RewrittenFile) -> str | None:
     """Return the value of `deployment:`, or `None`."""
     name = rewritten.tree.get("deployment")
-    return name.text if isinstance(name, YamlScalar) and not is_null(name) else None
+    return name.text if isinstance(name, YamlScalar) and not deployment_keys.is_null(name) else None
 
 
 def own_names(evidence: Evidence) -> tuple[OwnName, ...]:
@@ -107,9 +102,9 @@ def _remark_keys(node: YamlNode | None) -> Iterator[str]:
     for item in node.items if isinstance(node, YamlList) else ():
         yield from _remark_keys(item)
     for key, child in node.pairs if isinstance(node, YamlMapping) else ():
-        if key.text.casefold() not in COMMENT_KEYS:
+        if key.text.casefold() not in deployment_keys.COMMENT_KEYS:
             yield from _remark_keys(child)
-        elif not is_null(child):
+        elif not deployment_keys.is_null(child):
             yield key.text
 
 
@@ -120,7 +115,7 @@ def aliases_in(evidence: Evidence) -> dict[str, str]:
 
 
 @partial(per_catalogue, maxsize=1)
-def _parse(evidence: Evidence) -> tuple[RewrittenFile | None, tuple[ErrorDetail, ...]]:
+def _parse(evidence: Evidence) -> tuple[deployment_keys.RewrittenFile | None, tuple[ErrorDetail, ...]]:
     """Parse a file once for its name and its observations."""
     tree, problems = _read_tree(evidence)
     if isinstance(tree, YamlMapping):
@@ -137,12 +132,12 @@ def _read_tree(evidence: Evidence) -> tuple[YamlNode | None, list[ErrorDetail]]:
     return parse_yaml_tree(evidence.text, evidence.name)
 
 
-def with_usual_keys(tree: YamlMapping) -> RewrittenFile:
+def with_usual_keys(tree: YamlMapping) -> deployment_keys.RewrittenFile:
     """Return a parsed file without its passwords, and with the usual keys in place of their aliases."""
     cleaned = _clean_table(tree)
     names = tuple(names_in_file(cleaned))
-    if has_usual_keys(cleaned):
-        return RewrittenFile(cleaned, names=names)
+    if deployment_keys.has_usual_keys(cleaned):
+        return deployment_keys.RewrittenFile(cleaned, names=names)
     # Imported lazily for fast startup: most files have the usual keys.
     from supportable.evidence.readers.written.deployment_aliases import FileRewriter
 
@@ -155,7 +150,7 @@ def observe(tree: YamlMapping, problems: list[ErrorDetail], *, in_pack: bool = F
     For a rule's example, `in_pack` gives `none` the meaning that it has in the rule's conditions: absent, also for a yes/no field.
     An example has no aliases. Unless it `is_strict`, unknown keys are left unread, as in a file.
     """
-    rewritten = RewrittenFile(_clean_table(tree)) if in_pack else with_usual_keys(tree)
+    rewritten = deployment_keys.RewrittenFile(_clean_table(tree)) if in_pack else with_usual_keys(tree)
     return _observe(DeploymentWalk(rewritten, problems, in_pack=in_pack, is_strict=is_strict))
 
 

@@ -18,21 +18,12 @@ from supportable.errors import ErrorDetail, Place
 from supportable.evidence.names.acceptance import is_detail
 from supportable.evidence.names.keys import list_keys
 from supportable.evidence.names.single_values import explain_ambiguous_number
+from supportable.evidence.readers.written import deployment_words
 from supportable.evidence.readers.written.deployment_facts import FactLocation, LeftoverKey, Leftovers, LeftoverValue, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import RewrittenFile
 from supportable.evidence.readers.written.deployment_mistakes import report_key, report_topic, report_value
 from supportable.evidence.readers.written.deployment_site_names import record_witness_server
 from supportable.evidence.readers.written.deployment_text import list_open_variants, record_unread, record_value
-from supportable.evidence.readers.written.deployment_words import (
-    doubt_beside_products,
-    doubt_unread_key,
-    doubt_value,
-    record_feature,
-    record_installed,
-    record_key,
-    record_remark,
-    record_unread_words,
-)
 from supportable.facts.field_names import CLUSTER_SOFTWARE, TOPOLOGY
 from supportable.facts.fields import TOPIC_LIST
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
@@ -69,12 +60,12 @@ def read_leftovers(leftovers: Leftovers, rewritten: RewrittenFile, facts: Writte
     _report_unread(leftovers, facts, in_pack=in_pack)
 
     for name in facts.unknown_software:
-        record_installed(name, facts)
+        deployment_words.record_installed(name, facts)
     for key, node in rewritten.product_lines:
-        doubt_beside_products(key, node, facts)
+        deployment_words.doubt_beside_products(key, node, facts)
     unread_keys = set()
     for key, node, _, item in leftovers.remarks:
-        if not record_remark(key, node, item, facts):
+        if not deployment_words.record_remark(key, node, item, facts):
             unread_keys.add(key.text)
     return {remark.key.text for remark in leftovers.remarks} - unread_keys
 
@@ -109,24 +100,24 @@ def _report_unread(leftovers: Leftovers, facts: WrittenFacts, *, in_pack: bool) 
         _report_unread_value(value, facts)
     for name, node in leftovers.features:
         report_topic(name, facts, in_pack=in_pack)
-        doubt_unread_key(name, node, facts)
+        deployment_words.doubt_unread_key(name, node, facts)
     for line in leftovers.keys:
         report_key(line, facts)
         if not in_pack and line.prefix in _CLUSTER_GROUPS:
-            doubt_unread_key(line.key, line.value, facts)
+            deployment_words.doubt_unread_key(line.key, line.value, facts)
 
 
 def _record_key(leftover: LeftoverKey, facts: WrittenFacts) -> bool:
     key, node, prefix, item = leftover
     if prefix == "replication." and key.text in list_keys("nodes."):
         return False
-    return prefix in _CLUSTER_GROUPS and isinstance(node, YamlScalar) and record_key(key, node, item, facts)
+    return prefix in _CLUSTER_GROUPS and isinstance(node, YamlScalar) and deployment_words.record_key(key, node, item, facts)
 
 
 def _record_use(name: YamlScalar, value: YamlNode | None, facts: WrittenFacts) -> bool:
     if value is None:
-        return record_feature(name.text, FactLocation(name.place, TOPIC_LIST), facts)
-    return isinstance(value, YamlScalar) and record_key(name, value, None, facts, is_use=True)
+        return deployment_words.record_feature(name.text, FactLocation(name.place, TOPIC_LIST), facts)
+    return isinstance(value, YamlScalar) and deployment_words.record_key(name, value, None, facts, is_use=True)
 
 
 def _describes_cluster(field: str) -> bool:
@@ -138,7 +129,7 @@ def _record_value(leftover: LeftoverValue, facts: WrittenFacts) -> bool:
     is_ambiguous = any(unread.meanings for unread in value.unread) or bool(explain_ambiguous_number(text))
     if not _describes_cluster(line.key) or is_ambiguous or value.has_typo:
         return False
-    return record_unread_words(value, " ".join(text.split()), line, item, facts)
+    return deployment_words.record_unread_words(value, " ".join(text.split()), line, item, facts)
 
 
 def _report_unread_value(leftover: LeftoverValue, facts: WrittenFacts) -> None:
@@ -152,7 +143,7 @@ def _report_unread_value(leftover: LeftoverValue, facts: WrittenFacts) -> None:
             record_unread(value, line, facts)
     if _describes_cluster(field) and is_detail(field):
         for unread in value.unread:
-            doubt_value(unread.words, line, facts)
+            deployment_words.doubt_value(unread.words, line, facts)
 
 
 def sort_as_written(problems: list[ErrorDetail], tree: YamlMapping) -> list[ErrorDetail]:

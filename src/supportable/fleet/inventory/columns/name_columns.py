@@ -21,37 +21,10 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.short_releases import KERNEL
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
+from supportable.fleet.inventory.columns import header_roles, value_roles
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
-from supportable.fleet.inventory.columns.header_roles import (
-    guess_roles,
-    header_spellings,
-    header_words,
-    identify_export,
-    is_about_other_thing,
-    is_second_column,
-    name_subject,
-    subject_of,
-)
 from supportable.fleet.inventory.columns.key_columns import SampleRow
-from supportable.fleet.inventory.columns.value_roles import (
-    ROLES_WITH_RELEASES,
-    TABLE_BY_ROLE,
-    find_version_owner,
-    is_flag,
-    read_as_role,
-    table_of_role,
-    without_columns,
-)
-from supportable.fleet.inventory.mapping.cell_values import (
-    NO_FACTS,
-    CellFacts,
-    has_releases,
-    is_numbered_name,
-    names_only_application,
-    read_cell,
-    with_subject,
-    without_point,
-)
+from supportable.fleet.inventory.mapping import cell_values
 
 RELEASE_FIELD_BY_ROLE = {"system": "nodes.os.release", "product": "workload.release"}
 _TEXTS_TRIED = 500
@@ -97,8 +70,8 @@ class NameStrategy(NamedTuple):
         version = row.get(self.options.get("with", "")) or ""
         minor = row.get(self.minor or "")
         if version and minor:
-            version = f"{without_point(version)}.{without_point(minor)}"
-        return with_subject(self.options.get("of"), f"{name} {version}".strip())
+            version = f"{cell_values.without_point(version)}.{cell_values.without_point(minor)}"
+        return cell_values.with_subject(self.options.get("of"), f"{name} {version}".strip())
 
     def count_texts(self, rows: Sequence[SampleRow]) -> Counter[str]:
         """Return the number of rows that have each text. Equal cells are put together once, since a scanner's list has many."""
@@ -113,7 +86,7 @@ class NameStrategy(NamedTuple):
 def choose_strategies(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], headers: Sequence[str]) -> dict[str, NameStrategy]:
     """Return the best strategy for each role that has one. No column is used for two roles."""
     strategies: dict[str, NameStrategy] = {}
-    for role in TABLE_BY_ROLE:
+    for role in value_roles.TABLE_BY_ROLE:
         strategy = _best_strategy(role, roles, rows, headers)
         if strategy is None:
             continue
@@ -123,7 +96,7 @@ def choose_strategies(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleR
             strategy = _add_further_fields(strategy, rows)
         strategies[role] = strategy
         # The next roles choose among the remaining columns.
-        roles = without_columns(roles, strategy.columns)
+        roles = value_roles.without_columns(roles, strategy.columns)
         headers = [header for header in headers if header not in strategy.columns]
     return strategies
 
@@ -131,10 +104,10 @@ def choose_strategies(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleR
 def _add_further_fields(strategy: NameStrategy, rows: Sequence[SampleRow]) -> NameStrategy:
     """Extend the strategy of operating systems to the kernels and applications among them."""
     texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
-    with_dash = (read_cell(text, OS_RELEASE, (OS_RELEASE, KERNEL)) for text, _ in texts if "-" in text)
+    with_dash = (cell_values.read_cell(text, OS_RELEASE, (OS_RELEASE, KERNEL)) for text, _ in texts if "-" in text)
     if any(KERNEL in (cell.facts or {}) for cell in with_dash):
         strategy = strategy._replace(also=(KERNEL,))
-    unrecognised = tuple((text, count) for text, count in strategy.unrecognised if not names_only_application(text))
+    unrecognised = tuple((text, count) for text, count in strategy.unrecognised if not cell_values.names_only_application(text))
     if unrecognised != strategy.unrecognised:
         strategy = strategy._replace(also=(*strategy.also, WORKLOAD_PRODUCT), unrecognised=unrecognised)
     return strategy
@@ -150,11 +123,11 @@ def find_extra_strategies(
     other_roles = roles.keys() - {*RELEASE_FIELD_BY_ROLE, "product version", "notes", "program"}
     with_other_role = {name for role in other_roles for name in roles[role]}
     for profile in profiles:
-        if is_about_other_thing(profile.name):
+        if header_roles.is_about_other_thing(profile.name):
             continue
         # One operating system in a column of applications does not change what the column is.
         for role in [role for role in RELEASE_FIELD_BY_ROLE if profile.name in roles.get(role, ())] or RELEASE_FIELD_BY_ROLE:
-            if is_second_column(profile.name, role, headers):
+            if header_roles.is_second_column(profile.name, role, headers):
                 continue  # Such as `Client OS` beside `OS`.
             # The header names the product: `2019` under `Exchange`.
             strategy = _read_by_header(role, profile)
@@ -163,7 +136,7 @@ def find_extra_strategies(
                     # The column has this role, but another was chosen for it: `Database` beside `Application`.
                     versions = [name for name in roles.get(f"{role} version", ()) if name in unused]
                     strategy = _read_with_versions(role, profile, versions, rows)
-                elif any(is_numbered_name(text) and names_release(role, text) for text, _ in profile.values):
+                elif any(cell_values.is_numbered_name(text) and names_release(role, text) for text, _ in profile.values):
                     # Only the cells show it: one `MySQL 5.7` among other texts.
                     strategy = NameStrategy(profile.name)
             if strategy is not None:
@@ -173,18 +146,18 @@ def find_extra_strategies(
 
 def names_release(role: str, text: str, *, whole: bool = True) -> bool:
     """Whether a text names a release. With `whole`, it says nothing else."""
-    return RELEASE_FIELD_BY_ROLE[role] in read_as_role(role, text, whole=whole)
+    return RELEASE_FIELD_BY_ROLE[role] in value_roles.read_as_role(role, text, whole=whole)
 
 
 def _read_by_header(role: str, profile: ColumnProfile) -> NameStrategy | None:
     """Return the strategy of bare versions below the name of their product, such as `2019` under `Exchange`."""
-    subject = name_subject(profile.name)
+    subject = header_roles.name_subject(profile.name)
     versions = [text for text, _ in profile.values if text[:1].isdigit()][:_VERSIONS_TRIED]
-    if not subject or not versions or is_flag(profile):
+    if not subject or not versions or value_roles.is_flag(profile):
         return None
     if role == "product":
-        product = read_as_role(role, subject, whole=True).get(WORKLOAD_PRODUCT)
-        if not has_releases(product):
+        product = value_roles.read_as_role(role, subject, whole=True).get(WORKLOAD_PRODUCT)
+        if not cell_values.has_releases(product):
             return None
         subject = name_of(WORKLOAD_PRODUCT, str(product))
         may_be_counts = all(text.isdigit() for text in versions)
@@ -193,7 +166,7 @@ def _read_by_header(role: str, profile: ColumnProfile) -> NameStrategy | None:
             return NameStrategy(profile.name, {"of": subject})
     elif subject.lower() in ("server", "servers"):
         return None  # `Server 2019` is a release, but this header is above names or counts.
-    if any(names_release(role, with_subject(subject, text)) for text in versions):
+    if any(names_release(role, cell_values.with_subject(subject, text)) for text in versions):
         return NameStrategy(profile.name, {"of": subject})
     return None
 
@@ -209,16 +182,16 @@ def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[st
     best = max([alone, *with_versions], key=count_releases)
     if role == "system":
         return best if count_releases(best) else None
-    if is_flag(profile):
+    if value_roles.is_flag(profile):
         return None
     return best._replace(unrecognised=_count_unrecognised(role, _read_texts(role, best, rows), {WORKLOAD_PRODUCT}))
 
 
 def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], headers: Sequence[str]) -> NameStrategy | None:
     """Return the strategy that yields the most releases, then names, then facts. A matching header doubles the first two."""
-    matching_headers = guess_roles(headers).get(role, ())
+    matching_headers = header_roles.guess_roles(headers).get(role, ())
     # A text counts as recognised if it gives one of these fields.
-    targets = table_of_role(role).targets
+    targets = value_roles.table_of_role(role).targets
     main_fields = set(targets if role == "platform" else targets[:1])
     best, best_score = None, (-1, 0, 0)
     for candidate in _list_candidates(role, roles, headers, rows):
@@ -237,20 +210,22 @@ def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence
             best = candidate._replace(unrecognised=_count_unrecognised(role, texts, main_fields), release_rows=rows_with_release)
             best_score = score
     has_release_rows = best is not None and best.release_rows > 0
-    if role in ROLES_WITH_RELEASES and not has_release_rows:
+    if role in value_roles.ROLES_WITH_RELEASES and not has_release_rows:
         # No column has names with releases, but one may have bare versions: `15.0` under `SQL Server Version`.
         return max(_list_version_strategies(role, roles, rows, headers), key=lambda strategy: strategy.release_rows, default=best)
     return best
 
 
-def _count_unrecognised(role: str, texts: Sequence[tuple[str, int, CellFacts]], main_fields: set[str]) -> tuple[tuple[str, int], ...]:
+def _count_unrecognised(
+    role: str, texts: Sequence[tuple[str, int, cell_values.CellFacts]], main_fields: set[str]
+) -> tuple[tuple[str, int], ...]:
     """Return the names that give none of these fields, with their numbers of rows. One text may list several applications."""
-    table = table_of_role(role)
+    table = value_roles.table_of_role(role)
     unrecognised: Counter[str] = Counter()
     for text, count, _ in texts:
         # A driver is understood, although it gives no fact.
         meanings = {name: table.meaning(name) for name in table.split(text)}
-        names = [name for name, meaning in meanings.items() if meaning != NO_FACTS and main_fields.isdisjoint(meaning or {})]
+        names = [name for name, meaning in meanings.items() if meaning != cell_values.NO_FACTS and main_fields.isdisjoint(meaning or {})]
         unrecognised.update(dict.fromkeys(names, count))
     return tuple(unrecognised.most_common())
 
@@ -266,7 +241,7 @@ def _list_candidates(
     configured = roles.get("configured system", ()) if role == "system" else ()
     reported = [name for name in columns if name not in configured]
     reported_texts = (row[name] or "" for name in reported for row in rows)
-    if configured and any(map(is_numbered_name, reported_texts)):
+    if configured and any(map(cell_values.is_numbered_name, reported_texts)):
         # Prefer the system that the guest reports; a powered-off machine has only its configured system.
         columns = reported
         yield from (NameStrategy(column, {"or": configured[0]}) for column in columns)
@@ -277,7 +252,7 @@ def _list_candidates(
         for version in roles.get(f"{role} version", ()):
             if version != column:
                 yield NameStrategy(column, {"with": version})
-    if role in ROLES_WITH_RELEASES:
+    if role in value_roles.ROLES_WITH_RELEASES:
         yield from _list_major_and_minor_candidates(role, columns, roles, headers)
     if role == "platform":
         # `Virtual Machine` means Hyper-V only together with `Microsoft Corporation`.
@@ -292,24 +267,24 @@ def _list_major_and_minor_candidates(
 ) -> Iterator[NameStrategy]:
     """Yield the strategies of a name whose version stands in two columns: `RHEL`, `8` and `6` under `OS`, `OS Major` and `OS Minor`."""
     for major, minor in major_and_minor_columns(headers):
-        subject = subject_of(major, "major") or ""
-        is_version_of_role = find_version_owner(major, subject, roles, headers) == role
+        subject = header_roles.subject_of(major, "major") or ""
+        is_version_of_role = value_roles.find_version_owner(major, subject, roles, headers) == role
         for column in columns:
-            belongs_to_column = is_version_of_role or (subject and header_spellings(column)[0].startswith(subject))
+            belongs_to_column = is_version_of_role or (subject and header_roles.header_spellings(column)[0].startswith(subject))
             if belongs_to_column and column not in (major, minor):
                 yield NameStrategy(column, {"with": major}, minor=minor)
 
 
-def _read_texts(role: str, strategy: NameStrategy, rows: Sequence[SampleRow]) -> list[tuple[str, int, CellFacts]]:
+def _read_texts(role: str, strategy: NameStrategy, rows: Sequence[SampleRow]) -> list[tuple[str, int, cell_values.CellFacts]]:
     """Return the most frequent texts of a strategy, each with its number of rows and its meaning."""
     texts = strategy.count_texts(rows).most_common(_TEXTS_TRIED)
-    return [(text, count, read_as_role(role, text)) for text, count in texts]
+    return [(text, count, value_roles.read_as_role(role, text)) for text, count in texts]
 
 
 def version_columns(headers: Sequence[str]) -> list[str]:
     """Return the columns whose header suggests the version of something that currently runs."""
-    versions = [name for name in headers if subject_of(name, "version") is not None]
-    return [name for name in versions if not is_about_other_thing(name)]
+    versions = [name for name in headers if header_roles.subject_of(name, "version") is not None]
+    return [name for name in versions if not header_roles.is_about_other_thing(name)]
 
 
 def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
@@ -318,8 +293,8 @@ def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
     >>> major_and_minor_columns(["os.major", "os.minor", "Agent Minor Version"])
     [('os.major', 'os.minor')]
     """
-    minors = {subject_of(name, "minor"): name for name in headers if subject_of(name, "minor") is not None}
-    majors = {name: subject_of(name, "major") for name in headers if not is_about_other_thing(name)}
+    minors = {header_roles.subject_of(name, "minor"): name for name in headers if header_roles.subject_of(name, "minor") is not None}
+    majors = {name: header_roles.subject_of(name, "major") for name in headers if not header_roles.is_about_other_thing(name)}
     return [(name, minors[subject]) for name, subject in majors.items() if subject in minors]
 
 
@@ -329,15 +304,15 @@ def _list_version_strategies(
     """Yield strategies of version columns whose product is identified by their header, another header or the exporting tool."""
     if not rows:
         return
-    tool = identify_export(headers)
+    tool = header_roles.identify_export(headers)
     # The products to try for a header that names none, such as a plain `Version`.
     general_subjects = [tool.system] if role == "system" else [tool.product, *_products_of_instances(roles, rows)]
     for column in version_columns(headers):
         if column not in rows[0]:
             continue  # The column was not sampled.
-        header_subject = " ".join(header_words(column)[:-1])  # `SQL Server` for `SQLServerVersion`
+        header_subject = " ".join(header_roles.header_words(column)[:-1])  # `SQL Server` for `SQLServerVersion`
         subjects = [_find_product_name(header_subject) if role == "product" else header_subject]
-        is_plain_version = not subject_of(column, "version")
+        is_plain_version = not header_roles.subject_of(column, "version")
         if is_plain_version or column in roles.get(f"{role} version", ()):
             subjects += general_subjects
         for subject in filter(None, dict.fromkeys(subjects)):
@@ -359,7 +334,7 @@ def _keep_if_most_are_releases(role: str, strategy: NameStrategy, rows: Sequence
     total = releases = 0
     for text, count, meaning in _read_texts(role, strategy, rows):
         total += count
-        if RELEASE_FIELD_BY_ROLE[role] in meaning and read_as_role(role, text, whole=True):
+        if RELEASE_FIELD_BY_ROLE[role] in meaning and value_roles.read_as_role(role, text, whole=True):
             releases += count
     if not total or releases < _MAJORITY_SHARE * total:
         return None
@@ -367,7 +342,7 @@ def _keep_if_most_are_releases(role: str, strategy: NameStrategy, rows: Sequence
 
 
 def _find_product_name(header: str) -> str | None:
-    product = read_as_role("product", " ".join(header_words(header))).get(WORKLOAD_PRODUCT) if header else None
+    product = value_roles.read_as_role("product", " ".join(header_roles.header_words(header))).get(WORKLOAD_PRODUCT) if header else None
     return name_of(WORKLOAD_PRODUCT, product) if isinstance(product, str) else None
 
 
@@ -385,4 +360,4 @@ def possible_subjects(role: str, profile: ColumnProfile) -> list[str]:
 
 def has_release(text: str, *, whole: bool = False) -> bool:
     """Whether a text names a release of a system or an application. With `whole`, it says nothing else."""
-    return is_numbered_name(text) and any(names_release(role, text, whole=whole) for role in RELEASE_FIELD_BY_ROLE)
+    return cell_values.is_numbered_name(text) and any(names_release(role, text, whole=whole) for role in RELEASE_FIELD_BY_ROLE)

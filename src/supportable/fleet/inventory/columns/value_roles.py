@@ -11,15 +11,8 @@ import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 
 from supportable.evidence.names import parse_names
+from supportable.fleet.inventory.columns import header_roles
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, indicates_virtual
-from supportable.fleet.inventory.columns.header_roles import (
-    guess_roles,
-    header_words,
-    is_about_other_thing,
-    is_known_header,
-    is_second_column,
-    subject_of,
-)
 from supportable.fleet.inventory.mapping.cell_values import CellFacts, is_placeholder, read_yes_or_no
 from supportable.fleet.inventory.mapping.known_exports import export_pattern
 from supportable.fleet.inventory.mapping.load import load_name_tables
@@ -41,7 +34,7 @@ _SHARES_WITHOUT_HEADER = {"system": 0.3, "product": 0.2}
 def roles_from_profiles(profiles: Sequence[ColumnProfile]) -> dict[str, list[str]]:
     """Return the columns for each role, most likely first. Each step changes `roles` in place, and builds on those before it."""
     profiles_by_name = {profile.name: profile for profile in profiles if profile.values}
-    by_header = guess_roles([profile.name for profile in profiles])
+    by_header = header_roles.guess_roles([profile.name for profile in profiles])
     roles = without_columns(by_header, [profile.name for profile in profiles if not profile.values])
     hosts = [name for name, profile in profiles_by_name.items() if profile.has_programs]
     roles["machine"] = list(dict.fromkeys((*roles.get("machine", ()), *hosts)))
@@ -92,8 +85,8 @@ def _add_software_columns(roles: dict[str, list[str]], profiles_by_name: Mapping
     """Add the columns whose values name operating systems or applications, although their headers do not say so."""
     used_columns = {name for role in (*NAMING_ROLES, *TABLE_BY_ROLE) for name in roles.get(role, ())}
     # If another column names the machine, a display name may be the name of software.
-    used_columns -= {name for name in roles["machine"][1:] if not is_known_header(name, "machine")}
-    used_columns |= set(filter(is_about_other_thing, profiles_by_name))  # Such as `Old database`.
+    used_columns -= {name for name in roles["machine"][1:] if not header_roles.is_known_header(name, "machine")}
+    used_columns |= set(filter(header_roles.is_about_other_thing, profiles_by_name))  # Such as `Old database`.
     unused_columns = [name for name in profiles_by_name if name not in used_columns]
     # A hypervisor can also be a clustered application, but a column of hypervisors describes the platform.
     unused_columns = [name for name in unused_columns if _share_of_names(profiles_by_name[name], "platform") <= 0.5]
@@ -104,7 +97,9 @@ def _add_software_columns(roles: dict[str, list[str]], profiles_by_name: Mapping
             share_min = 0.99 if name in roles.get("notes", ()) else share
             if columns and len(profiles_by_name[name].values) < 1 / share:
                 share_min = max(share_min, 0.5)  # One cell that slipped in a short row makes no further column of software.
-            if _share_of_names(profiles_by_name[name], role) > share_min and not is_second_column(name, role, list(profiles_by_name)):
+            if _share_of_names(profiles_by_name[name], role) > share_min and not header_roles.is_second_column(
+                name, role, list(profiles_by_name)
+            ):
                 columns.append(name)
 
 
@@ -125,7 +120,7 @@ def _share_of_names(profile: ColumnProfile, role: str) -> float:
 
 def _lists_platforms(profile: ColumnProfile) -> bool:
     """Whether a column such as `Platform` says where machines run, and not which operating system they have."""
-    if is_known_header(profile.name, "system"):
+    if header_roles.is_known_header(profile.name, "system"):
         return False
     return _share_passing(profile, lambda text: bool(read_as_role("platform", text, whole=True))) > 0.5
 
@@ -136,7 +131,7 @@ def _add_versions(roles: dict[str, list[str]], profiles_by_name: Mapping[str, Co
     assigned = {*roles.get("system version", ()), *roles.get("product version", ())}
     for name in headers:
         # The subject of "OS Version" is "os", and that of a plain "Version" is empty.
-        subject = "" if name in roles.get("version", ()) else subject_of(name, "version")
+        subject = "" if name in roles.get("version", ()) else header_roles.subject_of(name, "version")
         if subject is None or name in assigned:
             continue
         role = "product" if profiles_by_name[name].describes_programs else find_version_owner(name, subject, roles, headers)
@@ -175,7 +170,7 @@ def find_version_owner(name: str, subject: str, roles: Mapping[str, Sequence[str
 
 def _repeats_header_words(subject: str, role: str, columns: Sequence[str]) -> bool:
     """Whether a subject consists of the usual words for a role, and of words from the headers of the columns that have the role."""
-    words = [word.lower() for column in columns for word in header_words(column)]
+    words = [word.lower() for column in columns for word in header_roles.header_words(column)]
     any_word = "|".join([export_pattern("parts", role), *words])
     return re.fullmatch(f"({any_word})+", subject) is not None
 

@@ -21,15 +21,8 @@ from supportable.facts.fields import fold_name
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.cells import count_texts, list_texts, map_texts, text_column
 from supportable.fleet.inventory.columns.shown_cells import ACCOUNTS, hide_cell, list_releases, show_cell
+from supportable.fleet.inventory.formats import secret_labels
 from supportable.fleet.inventory.formats.opening import Inventory
-from supportable.fleet.inventory.formats.secret_labels import (
-    SECRET_WORDS,
-    has_password_mark,
-    is_certain_label,
-    is_likely_label,
-    looks_like_secret,
-    may_be_label,
-)
 from supportable.fleet.inventory.formats.source import RowSource
 from supportable.fleet.inventory.formats.unexplained_names import UnexplainedNames
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
@@ -140,20 +133,22 @@ def count_noted_secrets(table: Any, mapping: InventoryMapping, is_understood: An
             # `CentOS 7,needs a new key:,db1` is a machine.
             releases = [_select_rows(earlier, list_releases, after_certain_label) for earlier in list(columns.values())[:place]]
             is_noted = after_certain_label & ~numpy.logical_or.reduce([nowhere, *releases])
-            is_noted |= _select_rows(texts, has_password_mark, after_label)
+            is_noted |= _select_rows(texts, secret_labels.has_password_mark, after_label)
         elif name in name_columns:
             is_noted = after_certain_label | is_note | _select_rows(texts, _has_mark_and_digit, after_label | ~is_understood)
         else:
             is_noted = after_certain_label | is_note | _select_rows(texts, _is_secret_and_no_release, after_label)
         # Outside the table, a secret may also stand below its label.
         is_aside = is_only_cell | is_untitled(name)
-        is_open_label = _select_rows(texts, is_likely_label, labels[name] & is_aside)
+        is_open_label = _select_rows(texts, secret_labels.is_likely_label, labels[name] & is_aside)
         below_label = numpy.append(False, is_open_label[:-1])[: table.num_rows]
-        is_noted |= _select_rows(texts, looks_like_secret, below_label & is_aside)
+        is_noted |= _select_rows(texts, secret_labels.looks_like_secret, below_label & is_aside)
         noted.update((name, text) for text in texts.filter(is_noted & filled[name]).to_pylist())
 
         # `SSH key` in the middle of a row is mostly a way to log in. As the name of a row, or with a colon, it announces a secret.
-        is_certain = _select_rows(texts, is_certain_label if name == name_column else lambda text: text.endswith(":"), labels[name])
+        is_certain = _select_rows(
+            texts, secret_labels.is_certain_label if name == name_column else lambda text: text.endswith(":"), labels[name]
+        )
         after_label = numpy.where(filled[name], labels[name], after_label)
         after_certain_label = numpy.where(filled[name], is_certain, after_certain_label)
     mapping_words = _list_own_words(mapping)
@@ -245,12 +240,12 @@ def _is_recognised(column: Column, text: str) -> bool:
 
 
 def _is_secret_and_no_release(text: str) -> bool:
-    return looks_like_secret(text) and not list_releases(text)
+    return secret_labels.looks_like_secret(text) and not list_releases(text)
 
 
 def _has_mark_and_digit(text: str) -> bool:
     """Whether a name is like `Zebra#4471`, and not like `R&D`."""
-    return has_password_mark(text) and any(map(str.isdigit, text))
+    return secret_labels.has_password_mark(text) and any(map(str.isdigit, text))
 
 
 def _is_harmless(text: str, mapping_words: set[str]) -> bool:
@@ -270,7 +265,7 @@ def _list_own_words(mapping: InventoryMapping) -> set[str]:
 
 
 def _find_labels(texts: Any) -> Any:
-    return _select_rows(texts, may_be_label, _match_rows(texts, SECRET_WORDS))
+    return _select_rows(texts, secret_labels.may_be_label, _match_rows(texts, secret_labels.SECRET_WORDS))
 
 
 def _match_rows(texts: Any, pattern: str) -> Any:

@@ -19,6 +19,7 @@ from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTEN
 from supportable.facts.fields import FIELDS, TOPICS, Field, fold_name
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
+from supportable.fleet.inventory.mapping import parse_fields
 from supportable.fleet.inventory.mapping.cell_values import CellFacts, fields_stated_with, implied_fields
 from supportable.fleet.inventory.mapping.model import (
     EVERY_ITEM,
@@ -29,15 +30,6 @@ from supportable.fleet.inventory.mapping.model import (
     is_name_of_item,
     listing_of,
     sort_fields,
-)
-from supportable.fleet.inventory.mapping.parse_fields import (
-    FIELDS_HINT,
-    ITEM_NAMES,
-    MAPPED_LISTINGS,
-    TRUTHS,
-    parse_allowed_fields,
-    parse_field,
-    parse_value,
 )
 from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pairs_at, word_at, words_at
 
@@ -73,7 +65,7 @@ def parse_columns(
         elif not isinstance(node, YamlMapping) or node.get("also") is None:
             columns.append(column)
         elif OS_RELEASE in column.name_fields and inside is None:
-            also = parse_allowed_fields(node, "also", (KERNEL, WORKLOAD_PRODUCT), problems)
+            also = parse_fields.parse_allowed_fields(node, "also", (KERNEL, WORKLOAD_PRODUCT), problems)
             columns += _widen_os_column(column, also, tables["products"])
         else:
             columns += [column, *_copy_for_application(column, node, problems, is_nested=inside is not None)]
@@ -109,7 +101,7 @@ def _parse_list_column(
     key: YamlScalar, node: YamlMapping, tables: Mapping[str, NamesTable], rows: str, problems: Problems
 ) -> ListColumn | None:
     check_keys(node, ("each", "columns"), problems)
-    listing = word_at(node, "each", problems, MAPPED_LISTINGS)
+    listing = word_at(node, "each", problems, parse_fields.MAPPED_LISTINGS)
     if rows == "node" and listing:
         problems.add("`each` cannot be used with `rows: node`", node.place, "remove it, or write `rows: deployment`")
         return None
@@ -137,14 +129,14 @@ def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, NamesTab
         if node.get(misplaced) is not None:
             problems.add(f"`{misplaced}` applies only to a column of names", node.place, "use it together with `names: TABLE`")
     if not isinstance(field, YamlScalar):
-        problems.add("`field` must be a single field", node.place, FIELDS_HINT)
+        problems.add("`field` must be a single field", node.place, parse_fields.FIELDS_HINT)
         return None
-    if field.text in ITEM_NAMES:
+    if field.text in parse_fields.ITEM_NAMES:
         for misplaced in ("values", "absent", "others"):
             if node.get(misplaced) is not None:
                 problems.add(f"`{misplaced}` cannot be used for the name of an item", node.place, "remove it")
         return column._replace(fields=(field.text,))
-    definition = parse_field(field, problems)
+    definition = parse_fields.parse_field(field, problems)
     return _add_field(column, node, definition, problems) if definition is not None else None
 
 
@@ -152,7 +144,7 @@ def _add_field(column: Column, node: YamlMapping, definition: Field, problems: P
     """Complete a column that sets one field, with the words that stand for its values."""
     values: dict[str, CellFacts] = {}
     for word, value_node in pairs_at(node, "values", problems):
-        value = parse_value(definition, value_node, problems)
+        value = parse_fields.parse_value(definition, value_node, problems)
         if fold_name(word.text) in values:
             problems.add(f"the word `{word.text}` appears twice", word.place, "case and white space are ignored; keep one of them")
         if value is not None:
@@ -179,7 +171,7 @@ def _add_name_table(column: Column, node: YamlMapping, tables: Mapping[str, Name
     if len({listing_of(name) for name in fields}) > 1 or not fields:
         problems.add(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
         return None
-    is_installed = optional_word_at(node, "installed", problems, tuple(TRUTHS)) == "true"
+    is_installed = optional_word_at(node, "installed", problems, tuple(parse_fields.TRUTHS)) == "true"
     if is_installed and targets[:1] != (WORKLOAD_PRODUCT,):
         problems.add("`installed` applies only to a column of applications", node.place, "use it together with `names: products`")
     return column._replace(
@@ -189,7 +181,7 @@ def _add_name_table(column: Column, node: YamlMapping, tables: Mapping[str, Name
         version_column=versions[0] if versions else None,
         minor_column=versions[1] if len(versions) > 1 else None,
         ignore_others=_ignores_others(node, problems),
-        is_extra=optional_word_at(node, "extra", problems, tuple(TRUTHS)) == "true",
+        is_extra=optional_word_at(node, "extra", problems, tuple(parse_fields.TRUTHS)) == "true",
         is_installed=is_installed,
         fallback_column=optional_word_at(node, "or", problems),
         exact_column=optional_word_at(node, "exact", problems),

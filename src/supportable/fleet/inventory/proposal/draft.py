@@ -23,19 +23,8 @@ from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE, is_fl
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
 from supportable.fleet.inventory.mapping.known_exports import export_pattern
 from supportable.fleet.inventory.mapping.model import NODE_NAME, ROW_NUMBER
+from supportable.fleet.inventory.proposal import column_lines
 from supportable.fleet.inventory.proposal.cluster_columns import rejected_cluster_columns
-from supportable.fleet.inventory.proposal.column_lines import (
-    ColumnLine,
-    is_field_name,
-    line_of_extra,
-    lines_of_fields,
-    lines_of_flags,
-    lines_of_host_versions,
-    lines_of_others,
-    lines_of_presence,
-    lines_of_strategies,
-    with_updates_and_editions,
-)
 from supportable.fleet.inventory.proposal.purchase_columns import lines_of_purchases
 
 NAMES_LISTED = 200
@@ -67,7 +56,7 @@ class MappingDraft(NamedTuple):
     instance: list[str]
     labels: list[str]
     node_count: str | None
-    lines: dict[str, ColumnLine]
+    lines: dict[str, column_lines.ColumnLine]
     """The entry under `columns` for each mapped column."""
     used_columns: set[str]
     """The columns that are used in another way, such as for the key or a label."""
@@ -91,27 +80,27 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], 
 
     The steps fill `draft.lines` and `draft.taken` in place, so `draft.free` shrinks: an earlier step has the first choice of columns.
     """
-    named_after_fields = [profile for profile in profiles if is_field_name(profile.name)]
+    named_after_fields = [profile for profile in profiles if column_lines.is_field_name(profile.name)]
     draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], rows)
     key, roles, strategies, lines = draft.key, draft.roles, draft.strategies, draft.lines
     # The columns that the layout has chosen, and those whose header is the name of a field.
     if key.machine:
-        lines[key.machine] = ColumnLine("nodes.name")
-    lines.update(lines_of_strategies(strategies, roles, key.rows))
-    lines.update(lines_of_fields(named_after_fields, key.rows))
+        lines[key.machine] = column_lines.ColumnLine("nodes.name")
+    lines.update(column_lines.lines_of_strategies(strategies, roles, key.rows))
+    lines.update(column_lines.lines_of_fields(named_after_fields, key.rows))
     # Columns that are recognised one by one: yes or no, extended support, and then any other field.
-    lines.update(lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in strategies))
+    lines.update(column_lines.lines_of_flags(roles, rows, key.rows, ask_software=not key.groups_machines and "service" not in strategies))
     lines.update(lines_of_purchases(draft.unused_profiles, strategies, key.rows))
-    others = with_updates_and_editions(draft.field_proposals, draft.profiles, strategies, roles)
-    lines.update(lines_of_others(draft.unused_profiles, others, lines, key.rows))
+    others = column_lines.with_updates_and_editions(draft.field_proposals, draft.profiles, strategies, roles)
+    lines.update(column_lines.lines_of_others(draft.unused_profiles, others, lines, key.rows))
 
     has_cluster_name = any("cluster.name" in line.target for line in lines.values())
     if key.groups_machines and key.key[-1] in roles["cluster"] and not has_cluster_name:
         lines.setdefault(key.key[-1], _write_cluster_name_line(key.key[-1], rows))
     if host_version is not None:
-        lines[host_version] = ColumnLine("{names: hypervisors}")
+        lines[host_version] = column_lines.ColumnLine("{names: hypervisors}")
     else:
-        lines.update(lines_of_host_versions(draft.unused_profiles, key.rows))
+        lines.update(column_lines.lines_of_host_versions(draft.unused_profiles, key.rows))
 
     # Further columns that name releases, such as a second database.
     unused = draft.unused_profiles
@@ -122,14 +111,14 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], 
     for role, strategy in find_extra_strategies(unused, roles, rows):
         if role == "product" and strategy.column in roles.get(role, ()) and "of" not in strategy.options:
             # All columns of applications are one list.
-            lines.update(lines_of_strategies({role: strategy}, roles, key.rows))
+            lines.update(column_lines.lines_of_strategies({role: strategy}, roles, key.rows))
         else:
-            lines[strategy.column] = line_of_extra(role, strategy, key.rows)
+            lines[strategy.column] = column_lines.line_of_extra(role, strategy, key.rows)
         draft.used_columns.update(strategy.columns)
     # As a last resort, a column such as `SQL installed` shows the application without its release.
     has_application = any(TABLE_BY_ROLE["product"] in line.target or "workload." in line.target for line in lines.values())
     if not has_application:
-        lines.update(lines_of_presence(draft.unused_profiles))
+        lines.update(column_lines.lines_of_presence(draft.unused_profiles))
     return draft._replace(field_proposals=others)
 
 
@@ -266,12 +255,12 @@ def _choose_instance_columns(
     return strategies["product"].columns
 
 
-def _write_cluster_name_line(column: str, rows: Sequence[SampleRow]) -> ColumnLine:
+def _write_cluster_name_line(column: str, rows: Sequence[SampleRow]) -> column_lines.ColumnLine:
     """Map the key to `cluster.name`, so that a cluster with only one listed node is still known to be a cluster."""
     texts = filter(None, {row[column] for row in rows})
     placeholders = sorted(text for text in texts if not names_cluster(text))
     target = f"{{field: cluster.name, unknown: [{', '.join(map(quoted, placeholders))}]}}" if placeholders else "cluster.name"
-    return ColumnLine(target, comment="delete this line if you change the key")
+    return column_lines.ColumnLine(target, comment="delete this line if you change the key")
 
 
 def _key_from_profiles(

@@ -18,16 +18,10 @@ from supportable.errors import InventoryError, MappingError, Place
 from supportable.files.yaml_text import key_text
 from supportable.fleet.answered import rank_counts
 from supportable.fleet.inventory.cells import count_texts, text_column
+from supportable.fleet.inventory.columns import name_columns
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import identify_export
 from supportable.fleet.inventory.columns.key_columns import SampleRow
-from supportable.fleet.inventory.columns.name_columns import (
-    RELEASE_FIELD_BY_ROLE,
-    choose_strategies,
-    major_and_minor_columns,
-    names_release,
-    version_columns,
-)
 from supportable.fleet.inventory.columns.scanner_lists import find_program_column, mark_programs
 from supportable.fleet.inventory.columns.secret_columns import describe_secret_columns
 from supportable.fleet.inventory.columns.shown_cells import ShowCell, hide_cell
@@ -157,7 +151,7 @@ def count_machines_with_releases(inventory: Inventory) -> tuple[int, int]:
         # A sheet of disks or network cards has several rows for a machine. Its instances and applications each count.
         columns = [column for role in ("machine", "instance", "product") for column in roles.get(role, ())]
         distinct_rows = list({tuple(row[column] for column in columns): row for row in rows}.values())
-    strategies = choose_strategies(roles, distinct_rows, [profile.name for profile in profiles])
+    strategies = name_columns.choose_strategies(roles, distinct_rows, [profile.name for profile in profiles])
     return max((strategy.release_rows for strategy in strategies.values()), default=0), len(rows) - len(distinct_rows)
 
 
@@ -165,10 +159,10 @@ def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles:
     """Return the first rows of the columns that may have a role or hold versions."""
     column_names = [column for columns in roles.values() for column in columns]
     filled = [profile.name for profile in profiles if profile.values]
-    column_names += version_columns(filled)
+    column_names += name_columns.version_columns(filled)
     if roles.get("machine") == roles.get("program"):
         column_names += filled  # The machines may stand under a header that is not known.
-    for major, minor in major_and_minor_columns(filled):
+    for major, minor in name_columns.major_and_minor_columns(filled):
         column_names += [major, minor]
     column_names += possible_host_clusters([profile.name for profile in profiles])
     return read_first_rows(inventory, list(dict.fromkeys(column_names)))
@@ -193,12 +187,12 @@ def likely_release_column(inventory: Inventory) -> str | None:
     values = {profile.name: profile.values for profile in profiles if profile.values}
     releases: dict[str, int] = {}
     versions: list[str] = []
-    for role in RELEASE_FIELD_BY_ROLE:
+    for role in name_columns.RELEASE_FIELD_BY_ROLE:
         for name in roles.get(role, ()):
-            releases[name] = sum(count for text, count in values[name] if names_release(role, text, whole=False))
+            releases[name] = sum(count for text, count in values[name] if name_columns.names_release(role, text, whole=False))
         versions += roles.get(f"{role} version", ())
     if any(releases.values()):
         return max(releases, key=lambda name: releases[name])
     # The version of something else is only a guess, for an inventory that names no system and no application.
-    guesses = [*versions, *releases, *version_columns(list(values))]
+    guesses = [*versions, *releases, *name_columns.version_columns(list(values))]
     return guesses[0] if guesses else None

@@ -14,15 +14,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
+from supportable.facts import field_names
 from supportable.facts.builds import SERVICE_PACK, VERSION
-from supportable.facts.field_names import (
-    APPLICATION_EXTENDED_SUPPORT,
-    EDITION,
-    NODE_FIELD_OF,
-    RELEASES_OF_A_NODE,
-    WORKLOAD_PRODUCT,
-    WORKLOAD_RELEASE,
-)
 from supportable.facts.instances import EXPRESS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.fleet.inventory.cells import FieldCells, differing_runs, fill_unknown_cells, keep_cells_where, stated_rows
@@ -30,7 +23,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.rows.normal_form import INSTANCE_FIELDS, disputed_mark, mark_versions
 
-_NOT_SHARED = {APPLICATION_EXTENDED_SUPPORT: WORKLOAD_RELEASE, SERVICE_PACK: VERSION}
+_NOT_SHARED = {field_names.APPLICATION_EXTENDED_SUPPORT: field_names.WORKLOAD_RELEASE, SERVICE_PACK: VERSION}
 """An empty cell normally takes the value of the cluster's other rows. For these fields it does not, if its row has the second field.
 
 If `a1` has a release with ESU and `a2` only a release, then only `a1` has ESU. And a row's own build shows its service pack.
@@ -42,7 +35,7 @@ class NodeVersions:
 
     def __init__(self, fleet: MappedRows, cells: Mapping[str, FieldCells], starts: Any, keys: Any) -> None:
         self._fleet, self._cells, self._starts, self._keys = fleet, cells, starts, keys
-        self._differing_runs = {field: self._find_differing(field) for field in NODE_FIELD_OF if field in cells}
+        self._differing_runs = {field: self._find_differing(field) for field in field_names.NODE_FIELD_OF if field in cells}
         for field, other_field in _NOT_SHARED.items():
             if field in cells and other_field in cells:
                 self._differing_runs[field] |= self._find_gaps(field, other_field)
@@ -52,7 +45,7 @@ class NodeVersions:
     def move(self, runs: Any, machines: Any) -> dict[str, FieldCells]:
         """Return the changed cells of the cluster and its nodes. Differing values that cannot move stay, and so become unknown."""
         # All masks here are over rows. A cluster whose rows name different products moves nothing.
-        has_one_product = ~self._find_differing(WORKLOAD_PRODUCT)[runs]
+        has_one_product = ~self._find_differing(field_names.WORKLOAD_PRODUCT)[runs]
         should_move = {field: differing[runs] & has_one_product for field, differing in self._differing_runs.items()}
         # It is unclear what a node has if its own rows disagree, or if the row is about an Express instance on the side.
         is_express = self._find_express(runs)
@@ -65,7 +58,7 @@ class NodeVersions:
 
         changed_cells = {}
         for field, is_moving in should_move.items():
-            node_field = NODE_FIELD_OF[field]
+            node_field = field_names.NODE_FIELD_OF[field]
             moved = keep_cells_where(self._cells[field], is_moving & ~is_unclear[field])
             # A column that is mapped to the node's field comes first.
             mapped = self._cells.get(node_field)
@@ -73,14 +66,14 @@ class NodeVersions:
             # With one unclear row, the cluster's field keeps all its values, so that merging the rows reports their disagreement.
             is_in_unclear_run = numpy.logical_or.reduceat(is_unclear[field], self._starts)[runs]
             changed_cells[field] = keep_cells_where(self._cells[field], ~is_moving | is_in_unclear_run)
-        if WORKLOAD_RELEASE in should_move:
-            unmoved_runs = self._find_unmoved_versions(is_unclear[WORKLOAD_RELEASE] | ~has_one_product, machines)
+        if field_names.WORKLOAD_RELEASE in should_move:
+            unmoved_runs = self._find_unmoved_versions(is_unclear[field_names.WORKLOAD_RELEASE] | ~has_one_product, machines)
             self._mark_versions(unmoved_runs, runs, machines)
         return changed_cells
 
     def _find_unmoved_versions(self, cannot_move: Any, machines: Any) -> Any:
         """Return a mask of the runs with several versions that no field can hold, given the rows whose release cannot move."""
-        unmoved_runs = numpy.logical_or.reduceat(cannot_move, self._starts) & self._differing_runs[WORKLOAD_RELEASE]
+        unmoved_runs = numpy.logical_or.reduceat(cannot_move, self._starts) & self._differing_runs[field_names.WORKLOAD_RELEASE]
         if SERVICE_PACK in self._cells:
             # SAP HANA 2.0 SPS 06 and SPS 08 on one machine are two instances of one release.
             conflicts = _find_conflicts(SERVICE_PACK, self._cells[SERVICE_PACK], machines)
@@ -100,9 +93,9 @@ class NodeVersions:
 
     def _find_express(self, runs: Any) -> Any:
         """Return the rows with SQL Server Express in a cluster that also has rows without it."""
-        if EDITION not in self._cells:
+        if field_names.EDITION not in self._cells:
             return numpy.zeros(len(runs), bool)
-        is_express = self._cells[EDITION].codes == self._fleet.codes[EDITION].code(EXPRESS)
+        is_express = self._cells[field_names.EDITION].codes == self._fleet.codes[field_names.EDITION].code(EXPRESS)
         return is_express & numpy.logical_or.reduceat(~is_express, self._starts)[runs]
 
     def _mark_versions(self, run_mask: Any, runs: Any, machines: Any) -> None:
@@ -119,7 +112,7 @@ class NodeVersions:
 
 def mark_disputed_releases(fleet: MappedRows, cells: Mapping[str, FieldCells], machines: Any, keys: Any) -> None:
     """Keep the releases of systems and hypervisors on which the rows of one machine disagree, given each row's machine and key."""
-    for field in cells.keys() & RELEASES_OF_A_NODE:
+    for field in cells.keys() & field_names.RELEASES_OF_A_NODE:
         rows = numpy.flatnonzero(_find_conflicts(field, cells[field], machines))
         for key, value in zip(keys.take(rows).to_pylist(), _list_values(fleet, field, cells[field], rows), strict=True):
             if value is not None:

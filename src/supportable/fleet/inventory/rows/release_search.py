@@ -24,14 +24,7 @@ from supportable.evidence.names.running_releases import NamedRelease
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import cell_type, is_among, is_text, join_columns, list_texts, text_column
-from supportable.fleet.inventory.columns.header_roles import (
-    guess_roles,
-    is_about_other_thing,
-    is_known_header,
-    is_second_column,
-    name_subject,
-    subject_of,
-)
+from supportable.fleet.inventory.columns import header_roles
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
@@ -65,7 +58,7 @@ class ReleaseSearch:
         self.has_found_plain_release = False
         """Whether a piece of any cell was nothing but a release."""
         self._headers = list(inventory.columns())
-        self._roles = guess_roles(self._headers)
+        self._roles = header_roles.guess_roles(self._headers)
         self._software_columns = [column for column in mapping.columns if _SOFTWARE_FIELDS.intersection(column.settable)]
         self._search_cached = lru_cache(_REMEMBERED_AT_MOST)(self._search_cell)
         self._read_cached = lru_cache(_REMEMBERED_AT_MOST)(self._read_cell)
@@ -106,9 +99,11 @@ class ReleaseSearch:
             if mapped.main_field == OS_RELEASE and mapped.ignore_others and mapped.version_column:
                 self._take_lone_versions(mapped, table, keys)
         for name in cells.schema.names:
-            if is_known_header(name, "product version"):
+            if header_roles.is_known_header(name, "product version"):
                 self._doubt_versions(name, WORKLOAD_PRODUCT, cells.column(name), table, keys)
-            elif subject_of(name, "version") is not None and is_known_header(name_subject(name), "platform"):
+            elif header_roles.subject_of(name, "version") is not None and header_roles.is_known_header(
+                header_roles.name_subject(name), "platform"
+            ):
                 self._doubt_versions(name, HYPERVISOR, cells.column(name), table, keys)
 
     def _list_columns(self, cells: Any, table: Any) -> Iterator[tuple[str, Any]]:
@@ -127,10 +122,10 @@ class ReleaseSearch:
             elif texts is not None and name in version_columns:
                 yield name, texts
             elif texts is not None:
-                is_version = pc.match_substring_regex(texts, _VERSION) if subject_of(name, "version") is not None else None
-                if may_be_numbered(name_subject(name)):
+                is_version = pc.match_substring_regex(texts, _VERSION) if header_roles.subject_of(name, "version") is not None else None
+                if may_be_numbered(header_roles.name_subject(name)):
                     # `11.1` under `DB2 Version` becomes `DB2 11.1`.
-                    yield name, pc.replace_substring_regex(texts, r"^\s*([vV]?\d)", f"{name_subject(name)} \\1")
+                    yield name, pc.replace_substring_regex(texts, r"^\s*([vV]?\d)", f"{header_roles.name_subject(name)} \\1")
                 elif is_version is not None and texts_on_the_left is not None:
                     # `MySQL` under `Tool`, and `5.7` under `Tool Version`, become `MySQL 5.7`.
                     yield name, pc.if_else(is_version, join_columns(texts_on_the_left, texts), texts)
@@ -153,7 +148,7 @@ class ReleaseSearch:
                 column = as_json.to_arrow_table().column(0).combine_chunks()
         elif pyarrow.types.is_integer(kind) or pyarrow.types.is_floating(kind) or pyarrow.types.is_decimal(kind):
             # A number can be a release only below the name of a product, such as `DB2`.
-            return text_column(column) if may_be_numbered(name_subject(name)) else None
+            return text_column(column) if may_be_numbered(header_roles.name_subject(name)) else None
         elif not is_text(kind):
             return None
         texts = column.cast(pyarrow.string())
@@ -198,12 +193,12 @@ class ReleaseSearch:
         mentions = search_cell(text if unexplained == pieces else "; ".join(unexplained))
 
         # 2. Drop what may not run on this machine, such as the system under `Client OS` if there is also `OS`.
-        mentions = [mention for mention in mentions if not is_second_column(name, find_role(mention), self._headers)]
+        mentions = [mention for mention in mentions if not header_roles.is_second_column(name, find_role(mention), self._headers)]
         if self._holds_names(name):
             mentions = [mention for mention in mentions if " " in mention.name]
         if name in self._roles.get("notes", ()) and len(pieces) > sum(mention.is_alone for mention in mentions):
             mentions = [mention._replace(is_alone=False) for mention in mentions]
-        if is_about_other_thing(name):
+        if header_roles.is_about_other_thing(name):
             # The system under `OS after the upgrade` must not stand in for one that the row lacks.
             mentions = [mention._replace(is_alone=mention.is_alone and find_role(mention) == "product") for mention in mentions]
 
