@@ -1,4 +1,4 @@
-"""Applies typical pasting changes to each text format and tabulates the facts that survive, for `docs/reference/evidence.md`."""
+"""Applies typical pasting changes to each text format and tabulates the facts that survive, for `test_wrappings.py`."""
 
 from __future__ import annotations
 

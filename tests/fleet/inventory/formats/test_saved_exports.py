@@ -164,7 +164,7 @@ def test_a_workbook_is_read_like_its_csv(merged, clean, tmp_path):
     workbook(tmp_path / "a.xlsx", merged)
     rows, report = read(tmp_path / "a.xlsx")
 
-    assert rows == clean and report.rows_set_aside == 0 and "read the sheet `Cluster`; ignored `SavedSheet`" in report.notes[0]
+    assert rows == clean and report.rows_set_aside == 0 and "read the sheet `Cluster`; ignored `Sheet`" in report.notes[0]
 
 
 def test_a_sheet_can_be_named(clean, tmp_path):
