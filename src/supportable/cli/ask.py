@@ -3,7 +3,7 @@
 The first of these that fits decides what is done:
 
 1. A question about a change ("RHEL 9.6 Pacemaker cluster: can we go to RHEL 9.8?") gets a comparison of before and after, if
-   `check_change.run_for_question` accepts it, and there is no `--keep`, `--document`, `--rule` or `--answer`.
+   `check.change.run_for_question` accepts it, and there is no `--keep`, `--document`, `--rule` or `--answer`.
 2. Any other question gets a `Judgement`: the facts that were recognised, the vendors' rules applied to them, and the answer.
 3. Without words, an interview at the terminal asks for the facts one by one.
 
@@ -246,7 +246,6 @@ def _how_to_answer(judgement: Judgement, options: argparse.Namespace) -> str:
 
 
 def _save_facts(judgement: Judgement, file: Path) -> None:
-    """Save the recognised facts to a new file."""
     from supportable.ask.starter_file.writing import questions_for_file, write_starter_file
     from supportable.evidence.separating.deployment_names import name_after_file
     from supportable.files.save import save_text

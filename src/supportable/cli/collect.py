@@ -135,9 +135,8 @@ def _collect(options: argparse.Namespace, limit_s: float | None) -> int:
 def _check_sending_options(options: argparse.Namespace) -> None:
     if not options.send:
         if options.schedule or options.bundle or options.token_file:
-            raise UsageError(
-                "`--schedule`, `--bundle` and `--token-file` need `--send`", hint="add `--send URL` with your server's address"
-            )
+            hint = "add `--send URL` with your server's address"
+            raise UsageError("`--schedule`, `--bundle` and `--token-file` need `--send`", hint=hint)
         return
     if options.list or options.script is not None:
         raise UsageError("`--list` and `--script` only print, so there is nothing to send", hint="leave out `--send`")
@@ -173,9 +172,8 @@ def _make_sender(options: argparse.Namespace) -> Callable[[Path], dict[str, str]
         try:
             data = bundle.read_bytes()
         except OSError as error:
-            raise UsageError(
-                f"`{bundle}` cannot be read: {reason_of(error)}", hint="give a .tar.gz or .zip of `supportable collect`"
-            ) from None
+            hint = "give a .tar.gz or .zip of `supportable collect`"
+            raise UsageError(f"`{bundle}` cannot be read: {reason_of(error)}", hint=hint) from None
         receipt = sending.send(data, server, token, waiting=lambda text: print_note(printable(text)))
         if token.enrols:
             token_files.save_token(token.file, receipt.pop("token", ""))

@@ -150,7 +150,6 @@ def _list_option_values(option: argparse.Action) -> Sequence[str]:
 
 
 def _list_rules() -> Iterator[tuple[str, str]]:
-    """Yield the id and the text of each rule."""
     from supportable.policy.engine.topics import with_all_topics
 
     yield from ((clause.id, clause.says) for pack in packs_today() for clause in with_all_topics(pack).clauses)

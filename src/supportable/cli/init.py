@@ -54,9 +54,8 @@ def run(options: argparse.Namespace) -> int:
     reading, examples = _read_starting_point(options)
     deployment = reading.deployment
     if not deployment.nodes and not deployment.values and not examples:
-        raise UsageError(
-            "no system was recognised", hint='name a system, such as `supportable init "sql server failover cluster"`, or evidence'
-        )
+        hint = 'name a system, such as `supportable init "sql server failover cluster"`, or evidence'
+        raise UsageError("no system was recognised", hint=hint)
     target = Path(options.output) if options.output else None
     if target is not None and target.exists():
         raise UsageError(f"`{target}` already exists", hint="specify another file, or remove it first")

@@ -132,7 +132,6 @@ class Interview(Dialogue):
         self.original_file = decode_with_encoding(file.read_bytes()) if file.exists() else None
 
     def _save(self, advice: Advice) -> None:
-        """Write what is known so far into the file."""
         if self.original_file is None:
             save_text(self.file, advice.deployment_file(self.file.name))
             return

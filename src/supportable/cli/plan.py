@@ -97,9 +97,8 @@ def run(options: argparse.Namespace) -> int:
     )
     try:
         if described_plan:
-            planned = described_plan.plan(
-                reading, request, question, spell=partial(_spell_plan, options), on_progress=terminal.set_progress
-            )
+            spell = partial(_spell_plan, options)
+            planned = described_plan.plan(reading, request, question, spell=spell, on_progress=terminal.set_progress)
         else:
             planned = make.plan(reading, request, question, terminal.set_progress)
     except ContradictionError as error:

@@ -13,7 +13,7 @@ import os
 import subprocess
 import sys
 
-from supportable.evidence.names.index import name_index as index_of_names
+from supportable.evidence.names.index import name_index
 from supportable.evidence.phrases.phrase_index import StoredPhrases
 from supportable.files.cache import PACKAGE, PREBUILT, cache_folder
 from supportable.policy.cache import Cache
@@ -36,7 +36,7 @@ def prebuild() -> None:
     load_shipped_words()
     StoredPhrases()
     StoredPhrases("parts")
-    index_of_names()
+    name_index()
     load_shipped_programs()
     Index(folders, cache).numbers_in(["any"])
 

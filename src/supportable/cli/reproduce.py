@@ -78,23 +78,14 @@ def _run(options: argparse.Namespace) -> int:
     lab, folder, seed = Path(options.lab), Path(options.output), randbelow(2**31)
     if options.case:
         with shared.open_store(options) as store:
+            cache, details = shared.pack_cache(), EntryDetails(find_author(None))
             lab_run, _ = reproduction.run_lab_for_case(
-                lab,
-                folder,
-                store,
-                options.case,
-                options.by,
-                _show_progress,
-                now_in_utc,
-                seed,
-                shared.pack_cache(),
-                EntryDetails(find_author(None)),
+                lab, folder, store, options.case, options.by, _show_progress, now_in_utc, seed, cache, details
             )
     else:
         lab_run = reproduction.run_lab(lab, folder, _show_progress, now_in_utc, seed, shared.pack_cache(), today())
-    print_report(
-        shared.case_reports(options).run(lab_run.lab.name, lab_run.environments, options.output, options.case or "", lab_run.recorded)
-    )
+    reports = shared.case_reports(options)
+    print_report(reports.run(lab_run.lab.name, lab_run.environments, options.output, options.case or "", lab_run.recorded))
     return UNDECIDED if any(decision.outcome == NOT_DECIDED for _, decision in lab_run.environments) else MET
 
 

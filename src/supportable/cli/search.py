@@ -39,16 +39,14 @@ def run(options: argparse.Namespace) -> int:
     issuers = {compiled.pack.issuer for compiled in chosen_packs}
     rules = search(index_for(question, os.environ), " ".join(options.words), question, limit=options.limit, issuers=issuers).rules
     if options.format == "json":
-        lines = [
-            json.dumps({"schema": SCHEMA, "as_of": question.as_of, "rules": [*map(rule_to_json, rules)]}, indent=2, ensure_ascii=False)
-        ]
+        document = {"schema": SCHEMA, "as_of": question.as_of, "rules": [*map(rule_to_json, rules)]}
+        lines = [json.dumps(document, indent=2, ensure_ascii=False)]
     elif rules:
         numbered = dict(enumerate(rules, 1))
         lines = ["Closest rules, best first (not a verdict)", "", *rule_lines(numbered, width(), painter(colour()), ids=True), ""]
         lines += wrap_lines(f"One rule in full: `supportable explain {rules[0].clause}`", width(), 2, 4)
     else:
-        lines = wrap_lines(
-            "No rule matches. Name a product and a subject, in English: `supportable search DAG witness on a NAS`", width(), 0, 2
-        )
+        advice = "No rule matches. Name a product and a subject, in English: `supportable search DAG witness on a NAS`"
+        lines = wrap_lines(advice, width(), 0, 2)
     print_report("\n".join(lines) + "\n")
     return MET if rules else NOTHING

@@ -110,13 +110,11 @@ class SystemList:
 
         path = files[0] if files else system_input.path
         if "sarif" in self._formats:
-            self._runs.append(
-                sarif.build_run(judgement, options.full, evidence_paths(system_input.files, judgement), result, _report_path(path))
-            )
+            places = evidence_paths(system_input.files, judgement)
+            self._runs.append(sarif.build_run(judgement, options.full, places, result, _report_path(path)))
         if "junit" in self._formats:
-            self._suites.append(
-                junit.make_system_suite(name, judgement, result, evidence_paths(system_input.files, judgement), full=options.full)
-            )
+            places = evidence_paths(system_input.files, judgement)
+            self._suites.append(junit.make_system_suite(name, judgement, result, places, full=options.full))
         if "jsonl" in self._formats:
             self._json_lines.append(json_lines.render(judgement, path))
         if "text" in self._formats and not files:

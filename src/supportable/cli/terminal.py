@@ -36,7 +36,6 @@ NOT_MET = 10  # The system is below the required level.
 UNDECIDED = 11  # Facts are missing, or the answer rests on assumptions.
 
 _OUTPUT_OPTIONS = ("output", "report", "answers", "report_wrong")
-"""The options that name a file to write."""
 
 
 def exit_code(result: GateResult) -> int:
@@ -97,7 +96,6 @@ class Command(NamedTuple):
     arguments: Callable[[argparse.ArgumentParser], None]
     run: Callable[[argparse.Namespace], int]
     is_for_programs: bool = False
-    """Whether a program reads its output."""
 
 
 def no_arguments(_parser: argparse.ArgumentParser) -> None:

@@ -382,9 +382,8 @@ def list_gaps(reads: Iterable[FactUsed]) -> tuple[content_parts.MissingFact, ...
         if isinstance(fact, Unknown) and fact.sources:
             reasons[field].append(printable(fact.reason))
         assert not isinstance(fact, Known)
-    return tuple(
-        content_parts.MissingFact(
-            describe_fact_ref(field, None), tuple(items[field]), how_to_collect(field), tuple(dict.fromkeys(reasons[field]))
-        )
-        for field in items
-    )
+    gaps = []
+    for field, names in items.items():
+        distinct_reasons = tuple(dict.fromkeys(reasons[field]))
+        gaps.append(content_parts.MissingFact(describe_fact_ref(field, None), tuple(names), how_to_collect(field), distinct_reasons))
+    return tuple(gaps)

@@ -97,9 +97,8 @@ def render_failure(path: str, error: SupportableError) -> str:
 def make_failed_suite(name: str, path: str, error: SupportableError) -> ElementTree.Element:
     """Return the suite of a deployment that could not be checked: the case `answer` fails."""
     lines = str(error).splitlines()
-    case = _case(
-        name, "answer", CaseResult("failure", "unknown", f"Could not be checked: {lines[0]}"), lines[1:], locate_error(path, error)
-    )
+    result = CaseResult("failure", "unknown", f"Could not be checked: {lines[0]}")
+    case = _case(name, "answer", result, lines[1:], locate_error(path, error))
     return _suite(name, {}, [case], lines)
 
 
@@ -220,9 +219,8 @@ def _result_of_finding(finding: Finding, waiver: Waiver | None) -> CaseResult:
     clause = finding.clause
     if waiver is not None and finding.outcome in ("false", "unknown") and not finding.error:
         state = "failed" if finding.outcome == "false" else "not checked"
-        return CaseResult(
-            "skipped", "waiver", f"{state}, by waiver {waiver.reference} of {waiver.issuer} until {waiver.until}: {clause.says}"
-        )
+        message = f"{state}, by waiver {waiver.reference} of {waiver.issuer} until {waiver.until}: {clause.says}"
+        return CaseResult("skipped", "waiver", message)
     if finding.error:
         return CaseResult("error", "clause-error", f"the rule could not be evaluated: {finding.error}")
     if finding.outcome == "not-applicable":
@@ -234,9 +232,8 @@ def _result_of_finding(finding: Finding, waiver: Waiver | None) -> CaseResult:
         return CaseResult("skipped", finding.outcome, f"recommended, {describe_advice_state(finding)}: {clause.says}")
     tier = finding.pack.tier(clause.caps or "")
     if finding.outcome == "false":
-        return CaseResult(
-            "failure", tier.level.word, f"failed, support level {tier.level.word} ({tier.label}): {describe_subject(finding)}"
-        )
+        message = f"failed, support level {tier.level.word} ({tier.label}): {describe_subject(finding)}"
+        return CaseResult("failure", tier.level.word, message)
     if finding.harmless:
         return CaseResult("skipped", "unknown", "not known whether it applies, but it cannot fail")
     if finding.outcome == "unknown":

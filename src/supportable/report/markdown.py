@@ -66,9 +66,8 @@ def render_rows(rows: Sequence[SystemRow], others: Sequence[str], as_of: str) ->
     lines = [f"# {counted(len(rows) + len(others), 'system')}, {day_in_words(as_of)}"]
     if rows:
         lines += ["", describe_urgency(Counter(row.group for row in rows)), "", "| Group | System | Cause |", "| --- | --- | --- |"]
-        lines += [
-            f"| **{row.group.label}** | {_cell(code(printable(row.names[0])))} | {_cell(prose(printable(row.text)))} |" for row in rows
-        ]
+        for row in rows:
+            lines.append(f"| **{row.group.label}** | {_cell(code(printable(row.names[0])))} | {_cell(prose(printable(row.text)))} |")
     if others:
         lines += ["", *(f"- {prose(printable(text))}" for text in others)]
     return "\n".join(lines) + "\n"

@@ -71,7 +71,7 @@ class ReportAppendix(NamedTuple):
 
 
 def build_appendix(judgement: Judgement, answer: Answer, report: DetailedReport) -> ReportAppendix:
-    """Return the record of an answer. It lists facts only if a system was judged: not for a search of rules, or a question for a date."""
+    """Return the appendix of an answer. It lists facts only if a system was judged: not for a search of rules, or a question for a date."""
     packs = (compiled.pack for compiled in judgement.packs)
     rules = rules_behind(answer)
     for row in answer.stack:

@@ -33,9 +33,8 @@ def render(
     if form == "text" and not full and short_answer is not None:
         from supportable.answer.output import text as answer_text
 
-        return answer_text.render(
-            short_answer, judgement.deployment.name, judgement.as_of, width, colour, follow_up_for(judgement, invocation)
-        )
+        follow_up = follow_up_for(judgement, invocation)
+        return answer_text.render(short_answer, judgement.deployment.name, judgement.as_of, width, colour, follow_up)
     if form == "text":
         from supportable.report import text
 
@@ -73,7 +72,6 @@ def one_line(judgement: Judgement) -> str:
         return f"{printable(judgement.deployment.name)}: nothing to check: no facts were found\n"
     from supportable.verdict.words import describe_strict_level
 
-    levels = [
-        f"{issuer_name(verdict.issuer)}: {describe_strict_level(verdict).lower()}" for verdict in judgement.verdicts if verdict.applies
-    ]
+    applying = [verdict for verdict in judgement.verdicts if verdict.applies]
+    levels = [f"{issuer_name(verdict.issuer)}: {describe_strict_level(verdict).lower()}" for verdict in applying]
     return f"{printable(judgement.deployment.name)}: {'; '.join(levels) or 'nothing to check'}\n"

@@ -159,7 +159,6 @@ def _write_log(run: Mapping[str, Any]) -> str:
 
 
 def _convert_verdicts(judgement: Judgement, files: SystemFiles, *, full: bool) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
-    """Return the rules and results of the strict verdicts."""
     waived = {status.waiver.clause for status in judgement.waivers if status.counts}
     rules: list[dict[str, Any]] = []
     results: list[dict[str, Any]] = []
@@ -185,7 +184,6 @@ def _answer_summary(answer: Answer) -> dict[str, Any]:
 
 
 def _convert_answer(judgement: Judgement, files: SystemFiles) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
-    """Return the rules and results of the answer."""
     alerts = alerts_of(judgement)
     rules = {alert.rule: _rule_of_alert(alert) for alert in alerts}
     results = []
@@ -331,15 +329,12 @@ def _notifications(
     if reason := explain_not_passed(judgement, outcome):
         yield _notification("not-judged" if describe_beyond_limits(judgement, outcome) else "assumptions", "warning", reason)
     for unread in judgement.unread:
-        yield {
-            **_notification("unread-file", "warning", f"Not read: {unread.file}: {unread.reason}"),
-            "locations": [{"physicalLocation": {"artifactLocation": files.artifact(unread.file)}}],
-        }
+        location = {"physicalLocation": {"artifactLocation": files.artifact(unread.file)}}
+        yield {**_notification("unread-file", "warning", f"Not read: {unread.file}: {unread.reason}"), "locations": [location]}
     for status in judgement.waivers:
         if not status.counts:
-            yield _notification(
-                "not-judged", "note", f"Waiver {status.waiver.reference} for {status.waiver.clause} does not count: {status.why}"
-            )
+            text = f"Waiver {status.waiver.reference} for {status.waiver.clause} does not count: {status.why}"
+            yield _notification("not-judged", "note", text)
     for what, reason in unchecked:
         yield _notification("not-judged", "note", f"Not checked: {what}: {reason}")
     for verdict in judgement.verdicts:

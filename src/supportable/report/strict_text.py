@@ -144,14 +144,12 @@ def _write_reasons(vendor: IssuerReport, width: int) -> Iterator[str]:
         yield from wrap_lines(f"no rule of {vendor.issuer} applies, because of", width, 2, 4)
         yield from _list_facts(vendor.excluding_facts, width)
     for contradiction in vendor.contradictions:
-        yield from wrap_lines(
-            f"two documents disagree; {contradiction.yielding} says otherwise: {contradiction.yielding_says}", width, 2, 4
-        )
+        disagreement = f"two documents disagree; {contradiction.yielding} says otherwise: {contradiction.yielding_says}"
+        yield from wrap_lines(disagreement, width, 2, 4)
         yield from wrap_lines(f"{contradiction.prevailing} takes precedence ({contradiction.rule}): {contradiction.why}", width, 4, 4)
 
 
 def _remaining_level(reason: ClauseReason) -> str:
-    """Return the level that remains after a failure, with the vendor's wording for it."""
     return f"{reason.status} ({reason.label})"
 
 
@@ -264,13 +262,9 @@ def _write_vendor_notes(vendor: IssuerReport, width: int) -> Iterator[str]:
 def _write_totals(report: DetailedReport, width: int) -> Iterator[str]:
     for vendor in _shown_vendors(report):
         tally = vendor.tally
-        yield from wrap_lines(
-            f"{vendor.issuer}: {counted(sum(tally), 'rule')} of {counted(vendor.documents_judged, 'document')} checked: "
-            f"{tally.true} met or in effect, {tally.false} failed, {tally.unknown} undecided, {tally.not_applicable} do not apply",
-            width,
-            0,
-            2,
-        )
+        checked = f"{counted(sum(tally), 'rule')} of {counted(vendor.documents_judged, 'document')} checked"
+        outcomes = f"{tally.true} met or in effect, {tally.false} failed, {tally.unknown} undecided, {tally.not_applicable} do not apply"
+        yield from wrap_lines(f"{vendor.issuer}: {checked}: {outcomes}", width, 0, 2)
     for attested in report.attested:
         yield from wrap_lines(attested, width, 0, 2)
     if report.read:

@@ -37,9 +37,8 @@ def render(judgement: Judgement, width: int = 80, colour: bool = False, invocati
         "Sources": _lay_out_sources(record, width),
         STRICT_TITLE: strict_text.summarise_verdicts(report, width, paint),
     }
-    blocks = [
-        full_lines(answer, deployment.name, judgement.as_of, width, paint, servers_of(deployment), follow_up_for(judgement, invocation))
-    ]
+    follow_up = follow_up_for(judgement, invocation)
+    blocks = [full_lines(answer, deployment.name, judgement.as_of, width, paint, servers_of(deployment), follow_up)]
     blocks += [add_title(title, body, width, paint) for title, body in bodies.items()]
     return "\n".join(join_sections(blocks)) + "\n"
 

@@ -2,7 +2,7 @@
 
 A *case* is the log of one support issue: the system, the vendor whose support is asked, and numbered events such as "support asked us to
 remove Veeam". From the vendor's policy follow the *duties*: what each party must, may and must not do now. `case open` starts a case in the
-*store* (a file or a PostgreSQL database), the commands in `case_entries` add to it, and `case next` shows the duties.
+*store* (a file or a PostgreSQL database), the commands in `entries.py` add to it, and `case next` shows the duties.
 
 Each command is a pair of functions: `_NAME_arguments` declares its options, and `_NAME` runs it and returns the exit code.
 Times are entered and shown in the local time zone, and stored in UTC.

@@ -33,7 +33,7 @@ from supportable.case.entries import (
 from supportable.case.environments import judge_environment
 from supportable.case.log import command_types
 from supportable.case.log.case_file import CaseFile
-from supportable.case.log.command_types import CaseCommand as Entry
+from supportable.case.log.command_types import CaseCommand, EntryDetails
 from supportable.case.log.commands import EVERY_TIME, ROLES, VENDOR_REPLIES
 from supportable.case.log.date_input import local_time, parse_date
 from supportable.case.log.state import reproduction_of
@@ -88,13 +88,12 @@ def _reporting_party_argument(parser: argparse.ArgumentParser) -> None:
     )
 
 
-def _add_entry(options: argparse.Namespace, entry: Entry, at: str) -> int:
+def _add_entry(options: argparse.Namespace, entry: CaseCommand, at: str) -> int:
     """Add an entry with its author and attachments, and print the result."""
     files, contents = read_attached(options)
     with open_store(options) as store:
-        case = casework.record_entry(
-            store, load_named_case(store, options), entry, at, contents, command_types.EntryDetails(find_author(options.person), files)
-        )
+        case = load_named_case(store, options)
+        case = casework.record_entry(store, case, entry, at, contents, EntryDetails(find_author(options.person), files))
     return _print_recorded(options, case)
 
 
@@ -124,7 +123,7 @@ def _record(options: argparse.Namespace) -> int:
 
 
 def _parse_due_date(text: str, when: str, *, must_be_future: bool = False) -> str:
-    """Parse a due date ("" for none). A past date causes a warning, or an error if it must be `must_be_future`."""
+    """Parse a due date ("" for none). A past date causes a warning, or with `must_be_future` an error."""
     day_of_entry = local_time(when)[:10]
     until = parse_date(text, date.fromisoformat(today())) if text else ""
     if until and until < day_of_entry:
@@ -172,14 +171,8 @@ def _refer(options: argparse.Namespace) -> int:
     referral = command_types.PerformAct("support-provider", "refer-to-vendor", when, options.text)
     files, contents = read_attached(options)
     with open_store(options) as store:
-        case = casework.record_entries(
-            store,
-            load_named_case(store, options),
-            [*engaged, referral],
-            at,
-            contents,
-            command_types.EntryDetails(find_author(options.person), files),
-        )
+        case = load_named_case(store, options)
+        case = casework.record_entries(store, case, [*engaged, referral], at, contents, EntryDetails(find_author(options.person), files))
     return _print_recorded(options, case)
 
 
@@ -288,7 +281,7 @@ def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile],
             when=parse_entry_time(options.at, at),
             by=options.by,
             today=PolicyQuery(as_of=today(), known=today(), cache=pack_cache()),
-            entry_details=command_types.EntryDetails(find_author(options.person), files),
+            entry_details=EntryDetails(find_author(options.person), files),
             contents=contents,
         )
     print_report(case_reports(options).compared(case.view_for(component_id), comparison))
@@ -366,7 +359,7 @@ def _forget(options: argparse.Namespace) -> int:
         case = load_named_case(store, options)
         removal, erased = erasure.plan_erasure(case.log, options.events)
         entry = command_types.EraseTexts(erased, options.why, options.by, parse_entry_time(options.at, at))
-        case = casework.erase_texts(store, case, entry, at, removal, command_types.EntryDetails(find_author(options.person)))
+        case = casework.erase_texts(store, case, entry, at, removal, EntryDetails(find_author(options.person)))
     return _print_recorded(options, case)
 
 
@@ -400,7 +393,6 @@ def _trial_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _trial(options: argparse.Namespace) -> int:
-    """Record attempts to reproduce the issue, with the environment in which they ran."""
     at = now_in_utc()
     when = parse_entry_time(options.at, at)
     require_choice(options.role, ROLES, "role of an environment")
@@ -415,12 +407,11 @@ def _trial(options: argparse.Namespace) -> int:
         trial = command_types.RecordTrials(
             environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by
         )
-        entries: list[Entry] = [trial]
+        entries: list[CaseCommand] = [trial]
         if options.every_time and case.ledger.goal != TrialThresholds(**EVERY_TIME):
             entries.insert(0, command_types.RecordEntry("goal", options.by, when, EVERY_TIME))
-        case = casework.record_entries(
-            store, case, entries, at, {**evidence_files, **contents}, command_types.EntryDetails(find_author(options.person), files)
-        )
+        details = EntryDetails(find_author(options.person), files)
+        case = casework.record_entries(store, case, entries, at, {**evidence_files, **contents}, details)
     print_report(case_reports(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))
     is_unfit = environment.role == "reference" and not environment.is_reference
     if is_unfit and (environment.missing or environment.list_lacking(unstated=True)):

@@ -63,7 +63,7 @@ def run_for_question(asked_change: AskedChange, options: argparse.Namespace, que
 
 def _compare(reading: Reading, changes: Sequence[str], options: argparse.Namespace, question: PolicyQuery) -> CheckedChange:
     # Usually only the policy packs that concern the deployment are loaded. But a waiver (a vendor's written exception) may be for any
-    # rule, and an aside (such as a line about a server outside the cluster) may be about any release.
+    # rule, and an extra (such as a line about a server outside the cluster) may be about any release.
     needs_all = bool(reading.waivers) or reading.asides != NO_EXTRAS
     cache = Cache(question.cache)
 

@@ -1,7 +1,7 @@
 """`supportable check`: its arguments, and the choice between its modes.
 
-A *deployment* is one cluster or machine, read from the given files. `check cluster.yaml` says whether it is supported (`check_one`),
-`check --each a.yaml b.yaml` gives one line for each (`check_each`), and `--change` compares before and after a change (`check_change`).
+A *deployment* is one cluster or machine, read from the given files. `check cluster.yaml` says whether it is supported (`one.py`),
+`check --each a.yaml b.yaml` gives one line for each (`each.py`), and `--change` compares before and after a change (`change.py`).
 """
 
 from __future__ import annotations

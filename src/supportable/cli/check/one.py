@@ -1,7 +1,7 @@
 """`supportable check` for one deployment (a cluster or a machine), as in `check cluster.yaml -o report.html`.
 
 It gets the facts that were read from the files (a `Reading`), applies the vendors' rules to them (a `Judgement`), and writes the reports.
-If the files turn out to describe several systems, nothing is judged, and an overview from `check_several` replaces the report.
+If the files turn out to describe several systems, nothing is judged, and an overview from `several.py` replaces the report.
 """
 
 from __future__ import annotations

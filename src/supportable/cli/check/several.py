@@ -1,7 +1,7 @@
 """What a plain `check` shows for input that is not one system: the files of several clusters, or an inventory (a table of systems).
 
 The overview says what the input is, with a line for each cluster if they can be told apart, and which command checks it.
-With `--each` or `--fail-on`, `check_each` handles such input instead.
+With `--each` or `--fail-on`, `each.py` handles such input instead.
 """
 
 from __future__ import annotations
@@ -40,9 +40,8 @@ def _describe(paths: Sequence[str], reading: Reading, system_list: SystemList, o
     if options.quiet:
         return f"{heading}: use `supportable check --each`\n"
     if system_list.systems:
-        return (
-            f"{heading}:\n\n{system_list.render_lines(colour=colour())}\n{printable(_suggest_command(system_list, only_path, options))}\n"
-        )
+        suggestion = printable(_suggest_command(system_list, only_path, options))
+        return f"{heading}:\n\n{system_list.render_lines(colour=colour())}\n{suggestion}\n"
     # The clusters' files could not be told apart. The first unread entry says so.
     return "\n".join(wrap_lines(f"Not checked: {printable(reading.unread[0].reason)}.", width(), 0, 2)) + "\n"
 

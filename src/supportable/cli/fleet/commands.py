@@ -94,10 +94,8 @@ def _normalise_arguments(parser: argparse.ArgumentParser) -> None:
 def _normalise(options: argparse.Namespace) -> int:
     if Path(options.output).suffix.lower() != ".parquet":
         raise UsageError(f"`{options.output}` does not end in .parquet", hint="the normalised inventory is written as one Parquet file")
-    report = judging.normalise(
-        judging.FleetQuestion(options.inventory, shared.mapping_file(options.mapping), packs=load_extra_packs(options)),
-        Path(options.output),
-    )
+    question = judging.FleetQuestion(options.inventory, shared.mapping_file(options.mapping), packs=load_extra_packs(options))
+    report = judging.normalise(question, Path(options.output))
     counts = f"{many(report.deployments)} from {many(report.rows, 'row')}; {many(report.rows_set_aside, 'row')} skipped"
     print_report("".join(f"{printable(line)}\n" for line in (f"{options.output}: {counts}", *report.omissions, *report.proposal)))
     return MET if report.deployments else NOTHING

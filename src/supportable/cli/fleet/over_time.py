@@ -55,9 +55,8 @@ def _plan(options: argparse.Namespace) -> int:
     terminal.require_choice(options.to, ("full", "limited"), "level to plan for")
     shared.choose_report(options, plan.FORMATS)
     if options.format == "csv" and options.output:
-        raise UsageError(
-            "`--format csv` and `-o` both write the rows", hint="use only one of them; `--report FILE` saves the CSV to a file"
-        )
+        hint = "use only one of them; `--report FILE` saves the CSV to a file"
+        raise UsageError("`--format csv` and `-o` both write the rows", hint=hint)
     keep = tuple(make.parse_field_name(name) for name in options.keep)
     cost = Path(options.cost) if options.cost else None
     allowed_values = make.parse_field_values(options.allow, keep, "--allow")
@@ -129,10 +128,8 @@ def _diff(options: argparse.Namespace) -> int:
     options.format, options.output = shared.choose_format(options.format, options.output, ("text", "json", "html"))
     earlier, later = _make_sides(options)
     if earlier == later and options.before == options.after:
-        raise UsageError(
-            "both sides are the same",
-            hint="specify a second inventory, `--before` or `--after PACK@REV`, or two dates (`--as-of DATE..DATE`)",
-        )
+        hint = "specify a second inventory, `--before` or `--after PACK@REV`, or two dates (`--as-of DATE..DATE`)"
+        raise UsageError("both sides are the same", hint=hint)
     diff = over_time.diff_fleets(earlier, later, options.before, options.after, shared.show_progress)._replace(fail_on=options.fail_on)
     if options.fail_on and diff.changed is None:
         hint = "compare the inventory in parts, or use `fleet check --fail-on`"

@@ -197,9 +197,8 @@ def _token(options: argparse.Namespace) -> int:
 
     require_choice(options.may, tuple(TOKEN_RIGHTS), "right")
     if (options.may == "send") != bool(options.deployment):
-        raise UsageError(
-            "`--may send` and `--deployment` must be used together", hint="specify both, or use `--may enrol` for all clusters"
-        )
+        hint = "specify both, or use `--may enrol` for all clusters"
+        raise UsageError("`--may send` and `--deployment` must be used together", hint=hint)
     scope = {name: " ".join((getattr(options, name) or "").split()) for name in ("deployment", "owner")}
     if len(scope["deployment"]) > 120 or len(scope["owner"]) > 200:
         raise UsageError("the name is too long", hint="a deployment has up to 120 characters, an owner up to 200")

@@ -184,9 +184,8 @@ def _check(options: argparse.Namespace) -> int:
     folder = _with_last_used_store(options, read_data_folder(options))
     contents = check_folder(folder)
     upgrade = f"The next start {'' if folder.url else 'copies it, then '}upgrades it to schema {len(SCHEMA_STEPS)}"
-    print_report(
-        f"{folder.shown}: {_describe_contents(contents)}. {'No upgrade is needed' if contents.schema == len(SCHEMA_STEPS) else upgrade}.\n"
-    )
+    outlook = "No upgrade is needed" if contents.schema == len(SCHEMA_STEPS) else upgrade
+    print_report(f"{folder.shown}: {_describe_contents(contents)}. {outlook}.\n")
     return MET
 
 

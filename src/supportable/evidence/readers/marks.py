@@ -12,9 +12,9 @@ from supportable.evidence.readers.reader import ConditionalObservation, ReaderOu
 from supportable.facts.fact import Observation
 
 SERVER_LABEL = "server"
-"""The records with this hint's source are about one of several servers, which its value names."""
+"""The records with this label's source are about one of several servers, which its value names."""
 ONLY_SERVER_LABEL = "only server"
-"""The records with this hint's source are about the server that was asked for. That selects its Exchange group, but makes it no node."""
+"""The records with this label's source are about the server that was asked for. That selects its Exchange group, but makes it no node."""
 AGENT_LABEL = "agent"
 """The next record was reported by the agent with this id."""
 

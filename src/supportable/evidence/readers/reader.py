@@ -12,17 +12,7 @@ from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.evidence.waiver import Waiver
-from supportable.facts.fact import (
-    THIS_MACHINE,
-    Absence,
-    NameList,
-    NodeReport,
-    Observation,
-    ParsedPhrase,
-    Source,
-    UnclearInput,
-    Value,
-)
+from supportable.facts.fact import THIS_MACHINE, Absence, NameList, NodeReport, Observation, ParsedPhrase, Source, UnclearInput, Value
 from supportable.facts.programs import Program
 
 if TYPE_CHECKING:
@@ -40,7 +30,7 @@ INSTALLED_PROGRAM = "nodes.installed_program"
 
 
 class ConditionalObservation(NamedTuple):
-    """An observation that counts only under conditions which one file cannot show. `evidence/concluding/hints.py` resolves hints.
+    """A *hint*: an observation that counts only under conditions which one file cannot show. `evidence/concluding/hints.py` resolves it.
 
     The cluster's application must be in `applications`, and each field in `needs` must have one of its values. The kind of a watchdog,
     for example, needs `cluster.sbd` to be true. An `INSTALLED` hint yields to an observation or a stronger hint for its field.
@@ -199,7 +189,6 @@ ReaderOutput = (
     | FencingEvidence
     | OptionFile
 )
-"""Anything that a reader can yield."""
 
 
 CUT_CHARACTER = "\ufffd"

@@ -5,7 +5,7 @@
           1        ONLINE  ONLINE       n1                       STABLE
           2        ONLINE  ONLINE       n2                       STABLE
 
-This gives the nodes n1 and n2, and a database with two instances, which is RAC. Facts about the database are yielded as hints:
+This gives the nodes n1 and n2, and a database with two instances, which is RAC. Facts about the database are conditional:
 they count only if a later step finds that Oracle Database is the cluster's application.
 
 Oracle Restart prints the same table on a single server, so the table alone does not show a cluster. A node that is down has no rows, so the

@@ -63,9 +63,8 @@ def read(evidence: Evidence) -> Iterator[Observation]:
         yield Observation("cluster.service", "mscs", values["OS clustered"].source)
     if action in _ACTIONS_THAT_KEEP:
         exact = action == _DISCOVERY
-        instances = (
-            _instance_facts(engine, Source(evidence.name, number, _PLACE), exact=exact) for engine, number in _find_engine_rows(lines)
-        )
+        engines = _find_engine_rows(lines)
+        instances = (_instance_facts(engine, Source(evidence.name, number, _PLACE), exact=exact) for engine, number in engines)
         yield from server_facts([server_of(facts, machine) for facts in instances])
     elif action in ("Install", "Upgrade", *_ACTIONS_THAT_CLUSTER) and texts.get("Final result", "").startswith("Passed"):
         yield from server_facts([server_of(_package_facts(values), machine)])

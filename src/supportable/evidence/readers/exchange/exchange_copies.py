@@ -71,10 +71,8 @@ def _observe_group(copies: Sequence[_Copy], *, has_all_databases: bool) -> Itera
     servers: dict[str, list[_Copy]] = {}
     for copy in copies:
         servers.setdefault(copy.server.casefold(), []).append(copy)
-    yield from (
-        observe_at("nodes", server_copies[0].server, server_copies[0].seen, _COMMAND, server_copies[0].server)
-        for server_copies in servers.values()
-    )
+    for first, *_ in servers.values():
+        yield observe_at("nodes", first.server, first.seen, _COMMAND, first.server)
     if not has_all_databases:
         return
     # A database without its active copy shows that some servers were left out.

@@ -80,11 +80,8 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
     """Yield the last state of each machine the log names; raise `UnreadableEvidence` when it is damaged."""
     runs = _parse_runs(lines_of(evidence, "collect the file again; it may be damaged"))
     if not any(run.version for run in runs):
-        raise UnreadableEvidence(
-            "it contains no Setup version",
-            Place(evidence.name, 1),
-            "collect `C:\\ExchangeSetupLogs\\ExchangeSetup.log` again; it may be truncated",
-        )
+        hint = "collect `C:\\ExchangeSetupLogs\\ExchangeSetup.log` again; it may be truncated"
+        raise UnreadableEvidence("it contains no Setup version", Place(evidence.name, 1), hint)
     names = {_host_of(run): run.server for run in runs if run.server != THIS_MACHINE}
     name_lines = {_host_of(run): run.server_line for run in runs}
     # Assume that a run which stopped before logging the server name was on the log's only machine.

@@ -46,7 +46,7 @@ _SERVER_TYPES: dict[str, tuple[tuple[str, Value], ...]] = {
 }
 """The facts of each type of server. Older reports write `VMWare`."""
 _Values = dict[tuple[str, str], SourcedText]
-"""The values of a report, by section and label."""
+"""By section and label."""
 
 
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:

@@ -120,7 +120,7 @@ _PARSERS = (
     ("crm_node|hostname_addresses", _word_parser("nodes", {})),
     ("(?:rpm_-q|dpkg_-s|dpkg_--status)_.*", _read_dpkg_status),
 )
-"""Pairs of a pattern for the file or command name and the parser for its output."""
+"""A pattern for the name of a file or command, and the parser for its output."""
 
 
 def _find_parser(name: str) -> Callable[[str, Source], Iterable[ReaderOutput]] | None:

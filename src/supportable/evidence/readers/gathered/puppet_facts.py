@@ -19,12 +19,7 @@ from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DI
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.names import observe_by_name
 from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
-from supportable.evidence.readers.naming.windows_releases import (
-    IS_SERVER_CORE,
-    observe_caption,
-    server_builds,
-    windows_release_in,
-)
+from supportable.evidence.readers.naming.windows_releases import IS_SERVER_CORE, observe_caption, server_builds, windows_release_in
 from supportable.evidence.readers.parsing.json_files import node_at, opens_object, read_document, scalar_at, text_at, with_source
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_by_table
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput

@@ -21,6 +21,7 @@ from supportable.evidence.readers.pacemaker import pacemaker_resources
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_options import option_facts
+from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, parse_operation
 from supportable.evidence.readers.pacemaker.pacemaker_values import parse_field_value
 from supportable.evidence.readers.pacemaker.sysconfig_sbd import count_sbd_disks
 from supportable.evidence.readers.parsing.completeness import observe_nodes
@@ -91,19 +92,17 @@ def _resource_facts(section: YamlNode | None, members: list[str], file: str) -> 
         yield from fencing_facts(resources, source, FencingDetail.DEVICES, members=members)
 
 
-def _make_resource(primitive: YamlNode, parent: YamlNode | None, file: str) -> pacemaker_resources.Resource:
+def _make_resource(primitive: YamlNode, parent: YamlNode | None, file: str) -> Resource:
     """Convert one resource. `parent` is its group or clone, if it has one."""
     agent = ":".join(text_at(primitive, key) for key in ("Class", "Provider", "Type"))
-    return pacemaker_resources.Resource(
+    return Resource(
         text_at(primitive, "Id"),
         pacemaker_resources.normalise_agent(agent),
         Source(file, line_of(node_at(primitive, "Type") or primitive)),
         _read_settings(primitive, "InstanceAttributes"),
         disabled=pacemaker_resources.is_stopped(_read_settings(primitive, "MetaAttributes"), _read_settings(parent, "MetaAttributes")),
         parents=() if parent is None else (text_at(parent, "Id"),),
-        operations=tuple(
-            pacemaker_resources.parse_operation(text_at(row, "Name"), {}) for row in objects_in(node_at(primitive, "Operations"))
-        ),
+        operations=tuple(parse_operation(text_at(row, "Name"), {}) for row in objects_in(node_at(primitive, "Operations"))),
     )
 
 

@@ -4,9 +4,6 @@ A discovery is one JSON message of the agent. `_READER_BY_TYPE` has the function
 
     {"agent_id": "1", "discovery_type": "host_discovery", "payload": {"hostname": "db1", "os_version": "15-SP5"}}
 
-A `ConditionalObservation` is a value that counts only if other evidence confirms its `needs` or `applications`, such as that the host is in
-a cluster.
-
 The real samples are the fixtures of trento-project/agent and trento-project/web. Only the host discovery names its machine, so
 `evidence/concluding/trento_agents.py` joins the others to it by the agent's id.
 """
@@ -113,9 +110,8 @@ def _replication(database: YamlNode, file: str) -> Iterator[ConditionalObservati
         mode = scalar_at(instance, "HdbnsutilSRstate", "mode")
         if mode is not None and mode.text in TIMINGS:
             source = Source(file, line_of(mode), "HdbnsutilSRstate mode")
-            yield ConditionalObservation(
-                "replication.timing", TIMINGS[mode.text], source, rank=INSTALLED, applications=HANA, needs=_IN_CLUSTER
-            )
+            timing = TIMINGS[mode.text]
+            yield ConditionalObservation("replication.timing", timing, source, rank=INSTALLED, applications=HANA, needs=_IN_CLUSTER)
 
 
 _READER_BY_TYPE: dict[str, Callable[[YamlNode, str], Iterator[ReaderOutput]]] = {

@@ -1,7 +1,7 @@
 """Parses what the collector saves about the disks and the watchdog of SBD (a fencing daemon), and about the volumes of database files.
 
-`gathered/command_value.py` picks the parser by the file's name. The results are hints: values that count only if other evidence shows
-that SBD, or SQL Server, is in use.
+`gathered/command_value.py` picks the parser by the file's name. The results count only if other evidence shows that SBD, or SQL Server,
+is in use.
 """
 
 from __future__ import annotations

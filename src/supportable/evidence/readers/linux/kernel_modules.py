@@ -34,8 +34,6 @@ _AGAIN = "save `/proc/modules` again"
 
 
 class _Module(NamedTuple):
-    """A loaded module and its taint letters."""
-
     name: str
     taints: str
     source: Source

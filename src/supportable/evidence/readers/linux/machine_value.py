@@ -82,9 +82,8 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         yield from read_os_name(_name_unix(unix[1], release=unix[3], version=unix[4]), source, machine=name)
     elif _RELEASE.fullmatch(text):
         source = Source(evidence.name, number, SourceKind.REDHAT_RELEASE.value if text.startswith("Red Hat") else "release")
-        yield from release_or_unknown_os(
-            observe_linux_name(text, source, THIS_MACHINE, with_pack=True), text, source=source, machine=THIS_MACHINE
-        )
+        release = observe_linux_name(text, source, THIS_MACHINE, with_pack=True)
+        yield from release_or_unknown_os(release, text, source=source, machine=THIS_MACHINE)
     elif dmi_file is not None:
         yield from _observe_firmware(dmi_file[1], SourcedText(text, Source(evidence.name, number, dmi_file[1])))
     elif command is not None and command[1] == "hostname":

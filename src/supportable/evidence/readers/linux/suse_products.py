@@ -75,9 +75,8 @@ def _facts_of_list(products: list[_Product]) -> Iterator[ReaderOutput]:
         yield from certain_facts
         # The only operating system in the list is the base product. That rests on the list being complete, hence `from_absence`.
         if os_products == [product]:
-            yield from (
-                entry._replace(from_absence=True) for entry in _product_facts(product._replace(is_base=True)) if entry not in certain_facts
-            )
+            base_facts = _product_facts(product._replace(is_base=True))
+            yield from (entry._replace(from_absence=True) for entry in base_facts if entry not in certain_facts)
 
 
 def _read_product_file(evidence: Evidence) -> Iterator[ReaderOutput]:

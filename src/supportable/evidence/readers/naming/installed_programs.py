@@ -25,9 +25,8 @@ def hint_at_dated_package(name: str, version: str, source: Source) -> Iterator[C
         return
     yield ConditionalObservation(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version, rank=INSTALLED)
     if match.product.has_rules:
-        yield ConditionalObservation(
-            DISTRIBUTION_PACKAGE, match.origin is Origin.DISTRIBUTION, source, rank=INSTALLED, applications=(match.product.id,)
-        )
+        is_from_distribution = match.origin is Origin.DISTRIBUTION
+        yield ConditionalObservation(DISTRIBUTION_PACKAGE, is_from_distribution, source, rank=INSTALLED, applications=(match.product.id,))
 
 
 def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[ConditionalObservation]:

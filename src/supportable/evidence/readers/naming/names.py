@@ -34,14 +34,8 @@ def observe_by_name(table: str, text: str, source: Source, item: str | None) -> 
     if entry is None:
         return
     for field, value in entry.values.items():
-        yield Observation(
-            field=field,
-            value=value,
-            source=source,
-            item=item if FIELDS[field].listing else None,
-            written=" ".join(text.split()),
-            named_by=entry.source,
-        )
+        owner = item if FIELDS[field].listing else None
+        yield Observation(field, value, source, owner, written=" ".join(text.split()), named_by=entry.source)
 
 
 @lru_cache(maxsize=8)

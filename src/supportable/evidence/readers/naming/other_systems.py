@@ -30,14 +30,8 @@ def unknown_os_record(words: str, source: Source, *, machine: str) -> UnclearInp
     """Return the `UnclearInput` entry for a name that gives no single known release."""
     os_name = short_printable_text(words) or ""
     if newer_release := next(newer_releases_in(os_name), None):
-        return UnclearInput(
-            (OS_RELEASE,),
-            newer_release.sentence.removesuffix("."),
-            source,
-            item=machine,
-            typed=newer_release.name,
-            obstacle=UnclearReason.NEWER_RELEASE,
-        )
+        reason = newer_release.sentence.removesuffix(".")
+        return UnclearInput((OS_RELEASE,), reason, source, item=machine, typed=newer_release.name, obstacle=UnclearReason.NEWER_RELEASE)
     subject = f"`{os_name}`" if os_name else "its operating system"
     reason = f"{subject} is not a release that any known policy mentions"
     unknown = UnclearInput((OS_RELEASE,), reason, source, item=machine, typed=os_name, obstacle=UnclearReason.UNKNOWN_VALUE)

@@ -79,9 +79,8 @@ def read_signs(
 def no_application(source: Source, *, runs_others: bool = False) -> ConditionalObservation:
     """Return the hint that a list of resources is complete, so that an application which is only installed is not the cluster's."""
     source = source._replace(place="no resource of an application with rules of its own")
-    return ConditionalObservation(
-        WORKLOAD_PRODUCT, NO_RULES, source, rank=SECONDARY, applications=(NO_RULES,) if runs_others else (), from_absence=True
-    )
+    applications = (NO_RULES,) if runs_others else ()
+    return ConditionalObservation(WORKLOAD_PRODUCT, NO_RULES, source, rank=SECONDARY, applications=applications, from_absence=True)
 
 
 def _fits(sign: Sign, entry: NamedResource, signs: Iterable[Sign]) -> bool:
@@ -123,8 +122,8 @@ def read_package_signs(name: str, version: str, source: Source) -> Iterator[Obse
 def release_for_version(series: str, version: str) -> str | None:
     """Return the release that the first two numbers of a version stand for, or the first alone.
 
-    >>> release_for_version("postgresql-*", "9.6.24"), release_for_version("postgresql-*", "13.4"), release_for_version("postgresql-*", "8.4")
-    ('postgresql-9.6', 'postgresql-13', None)
+    >>> [release_for_version("postgresql-*", version) for version in ("9.6.24", "13.4", "8.4")]
+    ['postgresql-9.6', 'postgresql-13', None]
     """
     releases = (series.replace("*", ".".join(version.split(".")[:count])) for count in (2, 1))
     return next((release for release in releases if release in FIELDS["workload.release"].values), None)

@@ -1,7 +1,7 @@
 """Finds third-party software by the names of its packages, kernel modules and drivers, for every reader that lists them.
 
 The policy packs list products with such names, their traces: the module `drbd` is a trace of DRBD. A product that was found is a
-component of the system (`IdentifiedComponent`). A loaded module shows that it is in use. A package shows only that it is installed, so it
+component of the system (`ResolvedComponent`). A loaded module shows that it is in use. A package shows only that it is installed, so it
 gives hints, which other evidence overrides.
 """
 

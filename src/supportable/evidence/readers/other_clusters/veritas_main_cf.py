@@ -41,8 +41,6 @@ _HINT = "collect `main.cf` again; `hacf -verify` reports any errors in it"
 
 
 class _Clause(NamedTuple):
-    """A top-level definition: its keyword, its name and its line."""
-
     keyword: str
     name: str
     line: int
@@ -75,7 +73,6 @@ def read(evidence: Evidence) -> Iterator[Observation | NameList]:
 
 
 def _read_definitions(clauses: list[_Clause], evidence: Evidence) -> Iterator[Observation | NameList]:
-    """Yield the facts from the top-level clauses of a file."""
     yield from _read_cluster(clauses, evidence)
     yield from _read_includes(clauses, evidence)
     yield from _read_nodes(clauses, evidence)

@@ -158,9 +158,8 @@ def _read_quorum_device(config: CorosyncConfig, file: str) -> Iterator[Observati
             yield Observation("cluster.quorum_device_heuristics", ABSENT, Source(file, line, "no quorum.device.heuristics"))
         for mode, mode_line in modes:
             if mode in _HEURISTICS:
-                yield Observation(
-                    "cluster.quorum_device_heuristics", _HEURISTICS[mode], Source(file, mode_line, "quorum.device.heuristics")
-                )
+                source = Source(file, mode_line, "quorum.device.heuristics")
+                yield Observation("cluster.quorum_device_heuristics", _HEURISTICS[mode], source)
 
 
 READER = Reader(

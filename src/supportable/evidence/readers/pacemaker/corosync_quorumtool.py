@@ -74,8 +74,7 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 def _read_members(lines: list[str], file: str) -> Iterator[ReaderOutput]:
     """Yield the rows below the header of the members.
 
-    Corosync may know a node by the name of one of its links. So each name is a `ConditionalObservation` of the lowest rank, which other
-    sources overrule.
+    Corosync may know a node by the name of one of its links. So each name has the lowest rank, which other sources overrule.
     """
     header_line = next((number for number, line in enumerate(lines, 1) if line.split()[:2] == ["Nodeid", "Votes"]), None)
     if header_line is None:

@@ -38,8 +38,6 @@ class Subsection(NamedTuple):
 
 
 class CorosyncConfig:
-    """The parsed file."""
-
     def __init__(self) -> None:
         self.first_lines: dict[str, int] = {}
         """The line on which each top-level section opens."""

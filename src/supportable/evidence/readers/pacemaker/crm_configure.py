@@ -30,6 +30,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribut
 from supportable.evidence.readers.pacemaker.pacemaker_constraints import constraint_facts, crm_constraint
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_options import option_facts
+from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, pairs_in, parse_operation
 from supportable.evidence.readers.parsing.completeness import LineChecker, observe_nodes
 from supportable.evidence.readers.parsing.texts import lines_of
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -209,7 +210,7 @@ def _count_strays_above_nodes(definitions: list[Definition]) -> int:
     return 0
 
 
-def _list_resources(definitions: list[Definition], file: str) -> Iterator[pacemaker_resources.Resource]:
+def _list_resources(definitions: list[Definition], file: str) -> Iterator[Resource]:
     """Yield the primitives and bundles. A primitive inherits from its template, its group and its clone."""
     primitives: list[tuple[re.Match[str], int]] = []
     templates: dict[str, re.Match[str]] = {}
@@ -226,14 +227,14 @@ def _list_resources(definitions: list[Definition], file: str) -> Iterator[pacema
         # Without a template, the primitive's own definition is read in its place.
         template = templates.get(primitive["agent"], primitive)
         is_template_missing = template["agent"].startswith("@")
-        pairs = pacemaker_resources.pairs_in(template["settings"]) | pacemaker_resources.pairs_in(primitive["settings"])
+        pairs = pairs_in(template["settings"]) | pairs_in(primitive["settings"])
         operations = _operations(primitive["settings"])
         if template is not primitive:
             operations += _operations(template["settings"])
         parents = [parent_of[name]] if name in parent_of else []
         if parents and parents[0].name in parent_of:  # A group in a clone.
             parents.append(parent_of[parents[0].name])
-        yield pacemaker_resources.Resource(
+        yield Resource(
             name,
             agent="" if is_template_missing else pacemaker_resources.normalise_agent(template["agent"]),
             source=Source(file, line),
@@ -251,16 +252,13 @@ def _list_resources(definitions: list[Definition], file: str) -> Iterator[pacema
 def _operations(text: str) -> tuple[tuple[str, bool], ...]:
     """Return the name of each `op NAME SETTINGS` in a definition, and whether it is enabled."""
     _, *parts = _OPERATION.split(text)
-    return tuple(
-        pacemaker_resources.parse_operation(name, pacemaker_resources.pairs_in(settings))
-        for name, settings in zip(parts[::2], parts[1::2], strict=True)
-    )
+    return tuple(parse_operation(name, pairs_in(settings)) for name, settings in zip(parts[::2], parts[1::2], strict=True))
 
 
 def _node_attributes(definitions: list[Definition], file: str) -> Iterator[Attribute]:
     for definition in definitions:
         if node := _NODE.fullmatch(definition.text):
-            for name, text in pacemaker_resources.pairs_in(definition.text).items():
+            for name, text in pairs_in(definition.text).items():
                 yield Attribute(name, text, Source(file, definition.line), node["name"])
 
 
@@ -271,7 +269,7 @@ def _map_parents(definitions: list[Definition]) -> dict[str, _Parent]:
         if match := _PARENT.fullmatch(definition.text):
             kind, name, rest = match.groups()
             children = _AFTER_CHILDREN.split(rest, maxsplit=1)[0].split()
-            parents.update(dict.fromkeys(children, _Parent(kind, name, pacemaker_resources.pairs_in(rest))))
+            parents.update(dict.fromkeys(children, _Parent(kind, name, pairs_in(rest))))
     return parents
 
 

@@ -21,6 +21,7 @@ from supportable.evidence.readers.pacemaker import pacemaker_resources
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribute, attribute_facts
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_health import faults_in_xml
+from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value, parse_boolean
 from supportable.evidence.readers.parsing.xml import Element, read_partial_xml, root_tag
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
@@ -88,9 +89,8 @@ def _read_resources(root: Element, summary: Element, evidence: Evidence) -> Iter
         yield from fencing_facts(resources, source, FencingDetail.STATUS)
     else:
         # With `--group-by-node`, the active resources are below their nodes.
-        yield from fencing_facts(
-            [*_list_resources(root, evidence.name), pacemaker_resources.hidden_resource(source)], source, FencingDetail.EXCERPT
-        )
+        excerpt = [*_list_resources(root, evidence.name), pacemaker_resources.hidden_resource(source)]
+        yield from fencing_facts(excerpt, source, FencingDetail.EXCERPT)
 
 
 def _observe_attribute(name: str, element: Element | None, attribute: str, file: str) -> Iterator[Observation]:
@@ -119,14 +119,14 @@ def _read_members(nodes: Element, configured_count: str | None, file: str) -> It
         yield NameList("nodes", tuple(dict.fromkeys(names)), Source(file, nodes.line, "nodes"))
 
 
-def _list_resources(section: Element, file: str) -> Iterator[pacemaker_resources.Resource]:
+def _list_resources(section: Element, file: str) -> Iterator[Resource]:
     """Yield each instance of a resource that is still configured, and the bundles."""
     for instance in section.all("resource"):
         if parse_boolean(instance.get("orphaned")) is not True:
             name = (instance.get("id") or "").partition(":")[0]  # `db:1` is an instance of the clone of `db`.
             agent = pacemaker_resources.normalise_agent(instance.get("resource_agent") or "")
             disabled = pacemaker_resources.is_stopped({"target-role": instance.get("target_role") or ""})
-            yield pacemaker_resources.Resource(name, agent, Source(file, instance.line), disabled=disabled)
+            yield Resource(name, agent, Source(file, instance.line), disabled=disabled)
     for container in section.all("bundle"):
         yield pacemaker_resources.make_bundle(container.get("id") or "", container.get("type"), Source(file, container.line))
 

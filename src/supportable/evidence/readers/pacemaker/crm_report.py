@@ -65,7 +65,6 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
 
 
 def _read_sysinfo(lines: list[str], file: str) -> Iterator[Observation | UnclearInput]:
-    """Yield the facts of `sysinfo.txt`."""
     for number, line in enumerate(lines, 1):
         stripped_line = line.strip()
         package = _PACKAGE.fullmatch(stripped_line) or _RPM_NAME.fullmatch(stripped_line)

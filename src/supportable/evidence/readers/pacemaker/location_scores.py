@@ -2,7 +2,7 @@
 
 They show whether a fence device is banned from a node. `location l fence1 -inf: n1` becomes a `LocationScore` of the resource `fence1` with
 the score -1000000 on the node `n1`. A score or node that cannot be evaluated is `None`, and `UNREAD_CONSTRAINT` stands for a constraint
-whose resource is unknown too. A *subject* is a placement that so far has only its resource.
+whose resource is unknown too. A *placement* is one such score, and a *subject* is a placement that so far has only its resource.
 
 A rule is evaluated only if it is one comparison of the node's name. Any other may hold on any node.
 """

@@ -2,7 +2,7 @@
 
 Most of this is about SAP HANA, whose agents keep its version and replication mode in attributes named `hana_SID_NAME`. SID names a HANA
 *system*, of which a cluster may run several. For example, `hana_ha1_srmode=sync` gives `replication.timing` the value `synchronous`.
-Such facts are yielded as a `ConditionalObservation`, which counts only if the cluster's application turns out to be SAP HANA.
+Such facts count only if the cluster's application turns out to be SAP HANA.
 
 The mode is `srmode` of each node (scale-up), `glob_srmode` (scale-out) or `site_srMode_SITE` (SAPHanaSR-angi): SUSE/SAPHanaSR 9ca24b18,
 SAPHanaSR_upgrade_to_angi(7).
@@ -71,9 +71,8 @@ def replication_timing(hana_systems: Sequence[Sequence[Attribute]]) -> Iterator[
     asynchronous = [modes for modes in modes_by_system if {mode.value for mode in modes} == {"async"}]
     for modes in asynchronous or modes_by_system:
         for mode in modes:
-            yield ConditionalObservation(
-                "replication.timing", TIMINGS[mode.value], mode.source, written=mode.value, rank=RUNS, applications=HANA
-            )
+            timing = TIMINGS[mode.value]
+            yield ConditionalObservation("replication.timing", timing, mode.source, written=mode.value, rank=RUNS, applications=HANA)
 
 
 def _modes_in_cluster(hana_system: Sequence[Attribute]) -> list[Attribute]:

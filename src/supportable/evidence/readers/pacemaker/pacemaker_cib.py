@@ -136,7 +136,6 @@ def _list_stray_text(section: Element) -> Iterator[Line]:
 
 
 def _read_location_scores(configuration: Element, *, whole: bool) -> Iterator[LocationScore]:
-    """Yield the scores of the location constraints."""
     shared_names = {element.get("id") for tag in ("tag", "template") for element in configuration.all(tag)}
     if not whole:
         yield UNREAD_CONSTRAINT

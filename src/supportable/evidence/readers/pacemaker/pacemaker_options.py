@@ -1,6 +1,6 @@
 """Converts Pacemaker cluster options to observations, for the readers of several commands.
 
->>> [(fact.field, fact.value) for fact in option_facts({"stonith-enabled": ("off", Source("a"))}, Source("a"), has_all_columns=False)]
+>>> [(fact.field, fact.value) for fact in option_facts({"stonith-enabled": ("off", Source("a"))}, Source("a"), whole=False)]
 [('cluster.fencing_enabled', False)]
 
 An unset option is `ABSENT` rather than its default, which differs between versions. This is reported only if the option list is complete.

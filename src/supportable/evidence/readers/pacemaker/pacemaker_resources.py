@@ -68,8 +68,10 @@ class Resource(NamedTuple):
 def normalise_agent(text: str) -> str:
     """Normalise a resource agent to `class:provider:type` or `class:type`. `crm` omits the default class and provider.
 
-    >>> normalise_agent("ocf::heartbeat:IPaddr2"), normalise_agent("IPaddr2"), normalise_agent("ocf:IPaddr2"), normalise_agent("systemd::nginx")
-    ('ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2', 'systemd:nginx')
+    >>> normalise_agent("ocf::heartbeat:IPaddr2"), normalise_agent("systemd::nginx")
+    ('ocf:heartbeat:IPaddr2', 'systemd:nginx')
+    >>> normalise_agent("IPaddr2"), normalise_agent("ocf:IPaddr2")
+    ('ocf:heartbeat:IPaddr2', 'ocf:heartbeat:IPaddr2')
     """
     parts = [part for part in text.split(":") if part]
     if parts and parts[:-1] in ([], ["ocf"]):

@@ -29,12 +29,7 @@ from supportable.evidence.readers.pacemaker.pacemaker_attributes import Attribut
 from supportable.evidence.readers.pacemaker.pacemaker_constraints import Constraint, constraint_facts, pcs_colocations, pcs_locations
 from supportable.evidence.readers.pacemaker.pacemaker_fencing import fencing_facts
 from supportable.evidence.readers.pacemaker.pacemaker_options import PRINTED_DEFAULT, list_idle_defaults, option_facts
-from supportable.evidence.readers.pacemaker.pacemaker_resources import (
-    Resource,
-    observe_no_resources,
-    pairs_in,
-    resource_facts,
-)
+from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource, observe_no_resources, pairs_in, resource_facts
 from supportable.evidence.readers.pacemaker.pacemaker_values import observe_value
 from supportable.evidence.readers.pacemaker.pcs_quorum_config import quorum_device_facts
 from supportable.evidence.readers.pacemaker.pcs_resources import FENCING_DEVICE, RESOURCE_LINE, SETTING_LINE, pcs_resources
@@ -59,8 +54,6 @@ _NON_FENCING_RESOURCE = re.compile(r"Resource: \S{1,200} \(class=(?!stonith)\w{1
 
 
 class _Section(NamedTuple):
-    """A section: its heading, the text after the heading, its line number, and its lines."""
-
     title: str
     inline_text: str
     line: int

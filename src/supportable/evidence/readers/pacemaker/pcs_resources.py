@@ -13,6 +13,7 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.evidence.readers.pacemaker import pacemaker_resources
+from supportable.evidence.readers.pacemaker.pacemaker_resources import Resource
 from supportable.evidence.readers.parsing.completeness import Line
 from supportable.facts.fact import Source
 
@@ -47,9 +48,9 @@ class _Block(NamedTuple):
             self.operations[-1][1].update(pairs)
 
 
-def pcs_resources(lines: Iterable[Line], file: str) -> list[pacemaker_resources.Resource]:
+def pcs_resources(lines: Iterable[Line], file: str) -> list[Resource]:
     """Return the resources in these lines, whose indentation shows the group or clone that each belongs to."""
-    resources: list[tuple[pacemaker_resources.Resource, list[_Block]]] = []
+    resources: list[tuple[Resource, list[_Block]]] = []
     open_blocks: list[_Block] = []  # The current block, and then those around it.
     for number, line in lines:
         text = line.strip()
@@ -63,13 +64,13 @@ def pcs_resources(lines: Iterable[Line], file: str) -> list[pacemaker_resources.
         open_blocks = [block, *(outer for outer in open_blocks if outer.indent < block.indent)][:_DEPTH]
         if resource is not None:
             agent = pacemaker_resources.normalise_agent(":".join(resource.groups("")[1:]))
-            resources.append((pacemaker_resources.Resource(resource[1], agent, Source(file, number), block.pairs), open_blocks))
+            resources.append((Resource(resource[1], agent, Source(file, number), block.pairs), open_blocks))
         elif parent is not None and parent[1] == "Bundle":
             resources.append((pacemaker_resources.make_bundle(parent[2], None, Source(file, number)), open_blocks))
     return [_complete_resource(resource, *blocks) for resource, blocks in resources]
 
 
-def _complete_resource(resource: pacemaker_resources.Resource, block: _Block, *parents: _Block) -> pacemaker_resources.Resource:
+def _complete_resource(resource: Resource, block: _Block, *parents: _Block) -> Resource:
     """Add what is known only once all lines of the resource and of its parents have been read."""
     return resource._replace(
         disabled=pacemaker_resources.is_stopped(block.pairs, *(parent.pairs for parent in parents)),

@@ -105,9 +105,8 @@ def _read_daemons(lines: list[str], file: str, checker: LineChecker, status_fact
     status_names = {fact.item for fact in observations if fact.source.kind is SourceKind.NODE_LIST}
     # The list is complete only if another section follows or the same nodes appear above.
     has_end = section != "PCSD Status:" or set(names) == status_names
-    yield from observe_nodes(
-        names, Source(file, pcsd_heading_line, "PCSD Status"), whole=checker.all_match(pcsd_lines, _PCSD_LINE) and has_end
-    )
+    is_complete = checker.all_match(pcsd_lines, _PCSD_LINE) and has_end
+    yield from observe_nodes(names, Source(file, pcsd_heading_line, "PCSD Status"), whole=is_complete)
 
 
 def _infer_no_sbd(lines: list[str], file: str) -> Iterator[ConditionalObservation]:
@@ -124,9 +123,8 @@ def _infer_no_sbd(lines: list[str], file: str) -> Iterator[ConditionalObservatio
     heading_line = stripped.index("Daemon Status:") + 1
     services = [_SERVICE.fullmatch(line) for line in takewhile(bool, stripped[heading_line:])]
     if [service and service[1] for service in services] == _SERVICES_WITHOUT_SBD:
-        yield ConditionalObservation(
-            "cluster.sbd", False, Source(file, heading_line, "Daemon Status, no sbd"), rank=INSTALLED, from_absence=True
-        )
+        source = Source(file, heading_line, "Daemon Status, no sbd")
+        yield ConditionalObservation("cluster.sbd", False, source, rank=INSTALLED, from_absence=True)
 
 
 READER = Reader(

@@ -180,11 +180,8 @@ def read_clixml(evidence: Evidence) -> tuple[PowerShellObject, ...]:
     """Return the top-level values of an export; raise `UnreadableEvidence` for anything that is not one."""
     root = read_xml(evidence)
     if root.tag != "Objs":
-        raise UnreadableEvidence(
-            f"it is not a PowerShell export: its root is `{root.tag[:40]}`, not `Objs`",
-            Place(evidence.name, root.line),
-            "export it with `Export-Clixml`",
-        )
+        reason = f"it is not a PowerShell export: its root is `{root.tag[:40]}`, not `Objs`"
+        raise UnreadableEvidence(reason, Place(evidence.name, root.line), "export it with `Export-Clixml`")
     document = _Document(evidence.name, {}, {})
     pending = list(reversed(root.children))
     while pending:
@@ -193,11 +190,8 @@ def read_clixml(evidence: Evidence) -> tuple[PowerShellObject, ...]:
         if ref_id is not None and element.tag == "Obj":
             if ref_id in document.objects:
                 # A duplicate id would make every reference to it ambiguous.
-                raise UnreadableEvidence(
-                    f"two objects have the same RefId `{ref_id[:20]}`",
-                    Place(evidence.name, element.line),
-                    "export it again; two files may have been concatenated",
-                )
+                hint = "export it again; two files may have been concatenated"
+                raise UnreadableEvidence(f"two objects have the same RefId `{ref_id[:20]}`", Place(evidence.name, element.line), hint)
             document.objects[ref_id] = element
         elif ref_id is not None and element.tag == "TN":
             document.types[ref_id] = _type_names(element)

@@ -68,7 +68,6 @@ class LineChecker:
         return True
 
     def mark_unrecognised(self, number: int) -> None:
-        """Record an unrecognised line."""
         self._first_unrecognised = min(number, self._first_unrecognised or number)
 
     def raise_if_unrecognised(self) -> None:

@@ -49,7 +49,6 @@ _FORMS = {
     "Version": r"[0-9]{1,2}(?:\.[0-9]{1,2}){2}",
     "OwnerGroup": ".{1,100}?",
 }
-"""The pattern of the values of each known column."""
 _FORMS_BESIDE = {
     "CopyQueue": {"Name": r"[^\\]{1,100}\\\S{1,255}"},
     "ResourceType": {"Name": ".{1,200}?", "State": RESOURCE_STATES},

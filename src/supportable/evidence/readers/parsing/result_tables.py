@@ -175,7 +175,7 @@ class _ResultScanner:
     1. A footer, `(2 rows)`, ends the result.
     2. The heading of a record, `-[ RECORD 2 ]`, starts a row of pairs.
     3. A rule, `+---+`, is skipped.
-    4. A prompt or query, `SQL> select ...`, ends the result.
+    3. A ruler, `+---+`, is skipped.
     5. A pair, `size | 3`, adds a cell to the row of pairs.
     6. A header, `name | size`, starts a table.
     7. A row, `a | 3`, is added to the table.

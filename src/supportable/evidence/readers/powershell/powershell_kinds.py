@@ -157,7 +157,7 @@ KINDS = (
     # What the collector writes for a command that succeeded and returned nothing.
     ObjectKind("no-objects", "Supportable.NoObjects"),
 )
-"""The kinds of objects. The first whose properties match is used."""
+"""The first whose properties match is used."""
 
 _BY_TYPE = {kind.type_name: kind.name for kind in KINDS if kind.type_name}
 _BY_COMMAND = {command: kind.name for kind in KINDS for command in kind.command.split()}

@@ -1,8 +1,7 @@
 """Extracts facts about the domain controllers and the witness server from the objects that our Windows collector exports.
 
 Controllers with `OperatingSystem` "Windows Server 2016 Standard" and "Windows Server 2022 Standard" give these as the directory's
-oldest and newest release. A `ConditionalObservation` of the rank `INSTALLED` is a weak observation, which a stronger source for its field
-overrules.
+oldest and newest release. A hint of the rank `INSTALLED` is a weak observation, which a stronger source for its field overrules.
 """
 
 from __future__ import annotations

@@ -14,6 +14,7 @@ from collections.abc import Iterator
 from supportable.evidence.readers.naming import windows_releases
 from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, observe_platform
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
+from supportable.evidence.readers.naming.windows_releases import AZURE_LOCAL, windows_release_in
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at, text_of
 from supportable.evidence.readers.parsing.texts import SourcedText
 from supportable.facts.fact import ABSENT, Observation, Source
@@ -52,14 +53,14 @@ def _with_revision(version: str, system: PowerShellObject) -> str:
     Elsewhere no rule reads it, and the build would contradict the three numbers that other commands print.
     """
     revision = system.word("UBR")
-    is_needed = windows_releases.windows_release_in(system.word("Caption")) == windows_releases.AZURE_LOCAL and version.count(".") == 2
+    is_needed = windows_release_in(system.word("Caption")) == AZURE_LOCAL and version.count(".") == 2
     return f"{version}.{revision}" if is_needed and re.fullmatch("[0-9]{1,6}", revision) else version
 
 
 def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iterator[Observation]:
     """Yield the release. If the caption and the build number disagree, yield both so that the conflict is reported."""
     caption = system.get("Caption")
-    by_caption = windows_releases.windows_release_in(text_of(caption))
+    by_caption = windows_release_in(text_of(caption))
     if by_caption == "windows-server-2003":
         by_caption = _release_of_2003(system)
     if caption is not None and by_caption is not None:
@@ -67,7 +68,7 @@ def _release_facts(system: PowerShellObject, command: str, machine: str) -> Iter
         yield from windows_releases.observe_evaluation(text_of(caption), Source(caption.file, caption.line, f"{command}.Caption"))
 
     build = system.get("BuildNumber")
-    if build is None or by_caption == windows_releases.AZURE_LOCAL:
+    if build is None or by_caption == AZURE_LOCAL:
         return
     by_build = windows_releases.server_builds().get(build.number or 0)
     if by_build is None or by_build.release == by_caption:

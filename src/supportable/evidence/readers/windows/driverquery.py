@@ -149,10 +149,8 @@ def _read_table(lines: Sequence[str], file: str) -> Iterator[SoftwareEntry]:
     for number, line in rejoin_rows(numbered(lines), _TYPE.search, longest=_LINE_MAX):
         row, state, path = _ROW.match(line), _STATE.search(line), _PATH.search(line)
         if row and (state or not is_verbose):
-            is_running = _is_running(state)
-            yield SoftwareEntry(
-                NameKind.DRIVER, _complete_name(row["name"]), Source(file, number), is_running, row["title"], path=path[0] if path else ""
-            )
+            name = _complete_name(row["name"])
+            yield SoftwareEntry(NameKind.DRIVER, name, Source(file, number), _is_running(state), row["title"], path=path[0] if path else "")
 
 
 def _complete_name(name: str) -> str:

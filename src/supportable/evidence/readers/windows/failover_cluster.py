@@ -87,9 +87,8 @@ def failover_cluster_facts(objects: Mapping[str, Sequence[PowerShellObject]]) ->
     # Our collector writes such an object for a command that succeeded and returned nothing.
     for empty_result in objects["no-objects"]:
         if empty_result.word("Command") == "Get-ClusterSharedVolume":
-            yield observe_at("cluster.shared_volumes", False, empty_result, "no volume in Get-ClusterSharedVolume")._replace(
-                from_absence=True
-            )
+            place = "no volume in Get-ClusterSharedVolume"
+            yield observe_at("cluster.shared_volumes", False, empty_result, place)._replace(from_absence=True)
         elif empty_result.word("Command") == "validation":
             yield observe_at("cluster.validation_report", ABSENT, empty_result, "no validation report on this node")
 

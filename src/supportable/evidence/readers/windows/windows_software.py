@@ -98,9 +98,9 @@ def observe_in_use(component: ResolvedComponent, source: Source) -> list[Observa
 def product_of(entry: SoftwareEntry) -> Product | None:
     """Return the product that an entry belongs to, by its name, its title or its company."""
     name = entry.name.rpartition(".")[0] if entry.trace == NameKind.LIBRARY else entry.name
-    listed_product = product_by_trace(entry.trace, name) or (
-        product_by_trace(entry.trace, entry.title) if entry.trace == NameKind.SERVICE else None
-    )
+    listed_product = product_by_trace(entry.trace, name)
+    if not listed_product and entry.trace == NameKind.SERVICE:
+        listed_product = product_by_trace(entry.trace, entry.title)
     return listed_product or product_at_start(entry.title) or product_at_start(entry.company)
 
 

@@ -34,10 +34,9 @@ def software_facts(
     """Yield the components and the signs among the services and drivers of one output."""
     entries = [_make_software_entry(NameKind.SERVICE, service) for service in services]
     # The two WMI classes have the same properties, so a selection of them may be either.
-    entries += [
-        _make_software_entry(NameKind.SERVICE if ".exe" in driver.word("PathName").casefold() else NameKind.DRIVER, driver)
-        for driver in drivers
-    ]
+    for driver in drivers:
+        kind = NameKind.SERVICE if ".exe" in driver.word("PathName").casefold() else NameKind.DRIVER
+        entries.append(_make_software_entry(kind, driver))
     yield from software_in(entries)
     yield from _cluster_parts(drivers)
     yield from _hint_at_forefront(services)

@@ -389,7 +389,6 @@ def _merge_components(lines: list[KeyLine]) -> list[KeyLine]:
     items: list[YamlNode] = []
     for line in component_lines:
         items += line.value.items if isinstance(line.value, YamlList) else [line.value]
-    partial_list = YamlMapping(
-        [(YamlScalar("partial", place), YamlScalar("true", place)), (YamlScalar("items", place), YamlList(items, place))], place
-    )
+    pairs: list[Pair] = [(YamlScalar("partial", place), YamlScalar("true", place)), (YamlScalar("items", place), YamlList(items, place))]
+    partial_list = YamlMapping(pairs, place)
     return [*(line for line in lines if line not in component_lines), component_lines[0]._replace(value=partial_list, prefix="")]

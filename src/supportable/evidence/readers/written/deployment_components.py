@@ -41,9 +41,8 @@ def record_components(entries: Sequence[YamlNode], facts: WrittenFacts) -> tuple
         name = texts["name"].text if {"name", "product"} <= texts.keys() else component.item
         typed_name = next((texts[key].text for key in ("name", "product") if key in texts), name)
         if first_place := places.get(typed_name.casefold()):
-            facts.problems.append(
-                ErrorDetail(f"`{name}` appears twice in `{THIRD_PARTY}`", entry.place, f"it first appears at {first_place}")
-            )
+            hint = f"it first appears at {first_place}"
+            facts.problems.append(ErrorDetail(f"`{name}` appears twice in `{THIRD_PARTY}`", entry.place, hint))
         places[typed_name.casefold()] = entry.place
         # Several installed parts of one product are one component.
         name = items.setdefault(name.casefold(), name)

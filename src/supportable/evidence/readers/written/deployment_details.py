@@ -80,9 +80,8 @@ def join_details(lines: list[KeyLine], node_lines: Sequence[KeyLine] = ()) -> li
         for product_index in _find_products(line_by_position, position):
             product = line_by_position[product_index]
             if text := _join_name_and_detail(product, detail):
-                line_by_position[product_index] = product.rewrite(product.field, text)._replace(
-                    written=f"{product.as_written}, {detail.as_written}"
-                )
+                written = f"{product.as_written}, {detail.as_written}"
+                line_by_position[product_index] = product.rewrite(product.field, text)._replace(written=written)
                 del line_by_position[position]
                 break
     return list(line_by_position.values())

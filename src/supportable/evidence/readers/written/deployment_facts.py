@@ -44,8 +44,6 @@ class FactLocation(NamedTuple):
 
 
 class _Statement(NamedTuple):
-    """A field's value, and the line that gave it."""
-
     value: Value | Absence
     line: FactLocation
 

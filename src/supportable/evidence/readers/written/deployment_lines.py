@@ -12,14 +12,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.names.aliases import (
-    PRODUCT_KINDS,
-    ProductKey,
-    choose_field,
-    is_read_whole,
-    meanings_of,
-    product_key,
-)
+from supportable.evidence.names.aliases import PRODUCT_KINDS, ProductKey, choose_field, is_read_whole, meanings_of, product_key
 from supportable.evidence.names.keys import feature_called
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import VERSION, KeyLine, join_details

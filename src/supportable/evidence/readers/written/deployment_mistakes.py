@@ -15,10 +15,7 @@ from supportable.evidence.names.single_values import explain_ambiguous_number
 from supportable.evidence.names.typos import is_misspelling
 from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.readers.written.deployment_facts import FactLocation, LeftoverKey, LeftoverValue, WrittenFacts
-from supportable.evidence.readers.written.deployment_keys import (
-    USUAL_TOP_KEYS,
-    is_null,
-)
+from supportable.evidence.readers.written.deployment_keys import USUAL_TOP_KEYS, is_null
 from supportable.facts.fact import ParsedPhrase
 from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, TOPIC_LIST, TOPIC_PREFIX, TOPICS, UNKNOWN_KEY, Field
@@ -128,7 +125,5 @@ def _find_meant_key(key: str, prefix: str) -> str | None:
     if meanings_of(letters.removesuffix("s")) or _ENDS_IN_A_LETTER.search(key):
         return None
     candidates = [spelling for spelling in suggestion_by_spelling if spelling[0] == letters[:1]]
-    return next(
-        (suggestion_by_spelling[spelling] for spelling in candidates if is_misspelling(letters, letters_of(spelling).replace(".", ""))),
-        None,
-    )
+    meant = (spelling for spelling in candidates if is_misspelling(letters, letters_of(spelling).replace(".", "")))
+    return next((suggestion_by_spelling[spelling] for spelling in meant), None)

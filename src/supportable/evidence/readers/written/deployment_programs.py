@@ -45,6 +45,5 @@ def _read_program(item: YamlNode) -> Program | None:
     presence = _PRESENCES.get(texts.get("presence", Presence.RUNNING).casefold())
     if presence is None or not texts.get("name"):
         return None
-    return Program(
-        texts["name"], FactLocation(item.place, PROGRAMS).source, presence, version=texts.get("version", ""), node=texts.get("node", "")
-    )
+    source = FactLocation(item.place, PROGRAMS).source
+    return Program(texts["name"], source, presence, version=texts.get("version", ""), node=texts.get("node", ""))

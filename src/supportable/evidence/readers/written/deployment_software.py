@@ -31,9 +31,8 @@ _SEPARATORS = ",;+"
 def list_unknown_software(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine]) -> list[KeyLine]:
     """Return the lines with such software. For the lines of a node, `file_lines` has those of the whole file."""
     software_lines = [line for line in lines if line.field == WORKLOAD_PRODUCT or meanings_of(line.key.text, "lists")]
-    application_lines = [
-        line for line in (*file_lines, *lines) if line.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
-    ]
+    application_fields = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
+    application_lines = [line for line in (*file_lines, *lines) if line.field in application_fields]
     if len(application_lines) == 1 and software_lines == application_lines:
         return []  # A file's only application stays the main one.
     system = _read_applications(line.text for line in application_lines)

@@ -118,9 +118,8 @@ def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
         return line.rewrite(THIRD_PARTY if any(map(products_in, texts)) else fallback)
     if fallback == _WITNESS_SERVER:
         # `witness_server: fs01` becomes `cluster.witness: {server: fs01}`.
-        return line.rename("cluster.witness")._replace(
-            value=YamlMapping([(line.key._replace(text="server"), line.value)], line.value.place)
-        )
+        witness = YamlMapping([(line.key._replace(text="server"), line.value)], line.value.place)
+        return line.rename("cluster.witness")._replace(value=witness)
     truth = truth_of(line.text)
     if truth is False and meanings[0] in (CLUSTER_SOFTWARE, TOPOLOGY) and not line.is_understood:
         return line.rewrite(CLUSTER_SOFTWARE, "none")

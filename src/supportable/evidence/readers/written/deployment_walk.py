@@ -25,13 +25,7 @@ from supportable.evidence.readers.written.deployment_facts import (
     LeftoverValue,
     WrittenFacts,
 )
-from supportable.evidence.readers.written.deployment_keys import (
-    MAIN_FIELD_BY_GROUP,
-    NOTE_KEYS,
-    RewrittenFile,
-    full_name,
-    is_null,
-)
+from supportable.evidence.readers.written.deployment_keys import MAIN_FIELD_BY_GROUP, NOTE_KEYS, RewrittenFile, full_name, is_null
 from supportable.evidence.readers.written.deployment_programs import record_programs
 from supportable.evidence.readers.written.deployment_site_names import SiteAndWitnessNames
 from supportable.facts.fact import ABSENT, NameList, Observation, ParsedPhrase, Source, Value
@@ -186,9 +180,8 @@ class DeploymentWalk:
             self.add_problem(f"`{name}` must be set on an item of `{field.listing}`", key.place, hint)
         elif _names_a_maker(field, path, node):
             hint = "write the maker with its product, as in `platform: VMware vSphere 8` or `hardware: {vendor: Dell}`"
-            self.facts.leave_unread(
-                key.text, FactLocation(key.place, UNKNOWN_KEY), ErrorDetail(f"`{key.text}` is not a key here", key.place, hint)
-            )
+            error = ErrorDetail(f"`{key.text}` is not a key here", key.place, hint)
+            self.facts.leave_unread(key.text, FactLocation(key.place, UNKNOWN_KEY), error)
         else:
             self._read_field(field, node, item, parent)
 
@@ -206,11 +199,8 @@ class DeploymentWalk:
         if suggestion is None:
             self.leftovers.keys.append(LeftoverKey(key, node, prefix, item))
         elif not is_null(node):
-            self.facts.add(
-                ParsedPhrase(
-                    typed=full_key, meaning=f"unknown key; did you mean {suggestion}", values=(), source=_source(key.place, full_key)
-                )
-            )
+            meaning = f"unknown key; did you mean {suggestion}"
+            self.facts.add(ParsedPhrase(typed=full_key, meaning=meaning, values=(), source=_source(key.place, full_key)))
 
     def _read_field(self, field: Field, node: YamlNode, item: str | None, parent: YamlNode) -> None:
         """Read the value of a field, whatever its shape."""

@@ -90,11 +90,8 @@ def _read_waiver(table: YamlMapping, problems: Problems) -> Waiver:
             problems.add(str(error), until.place, _HINTS["until"])
     leaves = table.get("leaves")
     if leaves is not None and not (isinstance(leaves, YamlScalar) and leaves.text):
-        problems.add(
-            "`leaves` must be a support tier",
-            leaves.place,
-            "specify the vendor's tier that applies under the waiver, or omit it for the highest tier",
-        )
+        hint = "specify the vendor's tier that applies under the waiver, or omit it for the highest tier"
+        problems.add("`leaves` must be a support tier", leaves.place, hint)
     source = Source(table.place.file, table.place.line)
     return Waiver(
         clause=texts["clause"],
@@ -119,9 +116,8 @@ def _read_deployments(table: YamlMapping, problems: Problems) -> tuple[str, ...]
     entries = node.items if isinstance(node, YamlList) else [node]
     names = tuple(entry.text for entry in entries if isinstance(entry, YamlScalar))
     if len(names) < len(entries) or not names or "" in names:
-        problems.add(
-            "`deployments` must be a list of names", node.place, "list the deployments that the waiver covers, or omit the key to cover all"
-        )
+        hint = "list the deployments that the waiver covers, or omit the key to cover all"
+        problems.add("`deployments` must be a list of names", node.place, hint)
     return names
 
 
