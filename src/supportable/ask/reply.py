@@ -127,11 +127,8 @@ def _describe_wording(frame: ReplyFrame, parsed: ParsedQuestion) -> ReplyFrame:
     is_question = bool(parsed.asking_sentences)
     stray = [quotation for quotation in parsed.quotations if quotation.is_stray]
     skipped_words = tuple(quotation.words for quotation in stray if not quotation.is_filler)
-    return frame._replace(
-        is_question=is_question,
-        is_only_described=not is_question and not any(map(opens_a_question, sentences_of(parsed.text))),
-        skipped_words=skipped_words,
-    )
+    is_only_described = not is_question and not any(map(opens_a_question, sentences_of(parsed.text)))
+    return frame._replace(is_question=is_question, is_only_described=is_only_described, skipped_words=skipped_words)
 
 
 def _decide_present(system: AskedSystem, engine: QuestionEngine, given: Answers) -> Decision:

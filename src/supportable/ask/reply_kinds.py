@@ -19,6 +19,7 @@ from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, PROCESS, RULES
 from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.replying import certainty
+from supportable.ask.replying.certainty import JudgedQuestion, WithholdReason
 from supportable.ask.replying.procedures import LEADING_HITS, describe_unknown_names, find_asked_procedure
 from supportable.ask.replying.replies import Reply, explain_missing_verdict, withhold_verdict, write_rules_headline
 from supportable.ask.replying.shorter_question import leave_out_unread
@@ -36,12 +37,12 @@ _BEST_HITS = LEADING_HITS - 1
 """This many search results keep their place, whatever else is quoted. That leaves one of the leading places for another rule."""
 
 
-def choose_reply(asked: certainty.JudgedQuestion, verdict: Reply, today: str) -> Reply:
+def choose_reply(asked: JudgedQuestion, verdict: Reply, today: str) -> Reply:
     """Return the first kind of reply that fits a question. `verdict` is the engine's reply, which may not be what was asked."""
-    doubt = certainty.find_reason_to_withhold(asked)  # A reason not to trust the verdict, or None.
+    doubt = certainty.find_reason_to_withhold(asked)
     failures = asked.decision.problems if doubt is None else certainty.list_trusted_problems(asked)
     has_rows = certainty.has_valid_rows(asked, doubt, failures)
-    is_system_with_unread_words = has_rows and doubt is certainty.WithholdReason.UNREAD_WORDS and certainty.is_about_system(asked)
+    is_system_with_unread_words = has_rows and doubt is WithholdReason.UNREAD_WORDS and certainty.is_about_system(asked)
 
     # Unread words alone do not make a description a question about a procedure.
     document = find_asked_procedure(asked, recognised=doubt is None or is_system_with_unread_words)
@@ -77,7 +78,7 @@ def choose_reply(asked: certainty.JudgedQuestion, verdict: Reply, today: str) ->
     return closest_rules
 
 
-def _list_undisputed(decision: Decision, asked: certainty.JudgedQuestion) -> tuple[Assumption, ...]:
+def _list_undisputed(decision: Decision, asked: JudgedQuestion) -> tuple[Assumption, ...]:
     """Return the assumptions that no unread words speak of, as "a colleague removed fencing" does of fencing."""
     node_facts = asked.parsed.deployment.node_views()[0]
     assumed_fields = {field for assumption in decision.assumed for field in assumption.fields}
@@ -95,7 +96,7 @@ def _keep_rows(reply: Reply, full_decision: Decision) -> Reply:
     return reply._replace(decision=reply.decision._replace(stack=full_decision.stack, ends=full_decision.ends))
 
 
-def _fails_on_what_is_asked(asked: certainty.JudgedQuestion, failures: Sequence[Problem]) -> bool:
+def _fails_on_what_is_asked(asked: JudgedQuestion, failures: Sequence[Problem]) -> bool:
     """Return whether a short question fails a rule that is also a top search result. Its unread words do not undo that.
 
     "Can Exchange SE use a cloud witness for its blorf?" is not supported, whatever a blorf is.
@@ -106,7 +107,7 @@ def _fails_on_what_is_asked(asked: certainty.JudgedQuestion, failures: Sequence[
     return decision.problems[0].rule in {rule.clause for rule in search_result.rules[:LEADING_HITS]}
 
 
-def _add_closest_rules(frame: ReplyFrame, asked: certainty.JudgedQuestion) -> ReplyFrame:
+def _add_closest_rules(frame: ReplyFrame, asked: JudgedQuestion) -> ReplyFrame:
     """Add the rules to quote below a verdict, with the one that the question is about in front."""
     closest = asked.search_result.rules
     if (unused := certainty.find_unused_rule_asked(asked)) is not None:
@@ -122,9 +123,7 @@ def _add_closest_rules(frame: ReplyFrame, asked: certainty.JudgedQuestion) -> Re
     return frame._replace(passages=_merge_passages(closest[:1], failed_rules, closest))
 
 
-def _show_closest_rules(
-    asked: certainty.JudgedQuestion, doubt: certainty.WithholdReason | None, failures: tuple[Problem, ...], ask_without: str
-) -> Reply:
+def _show_closest_rules(asked: JudgedQuestion, doubt: WithholdReason | None, failures: tuple[Problem, ...], ask_without: str) -> Reply:
     """Return the rules that search found, in place of a verdict. `ask_without` is the question without its unread words, or ""."""
     search_result = asked.search_result
     is_short_question = not search_result.query.is_long_post and not search_result.documents
@@ -149,7 +148,7 @@ def _show_closest_rules(
 
 
 def _list_notes(
-    asked: certainty.JudgedQuestion, doubt: certainty.WithholdReason | None, failures: Sequence[Problem], without_verdict: Decision
+    asked: JudgedQuestion, doubt: WithholdReason | None, failures: Sequence[Problem], without_verdict: Decision
 ) -> tuple[str, ...]:
     """Return the notes beside the closest rules: the first failure that no purchase would lift, and why there is no verdict."""
     # Whoever names a document wants its rules, and needs no reason for the missing verdict.
@@ -161,7 +160,7 @@ def _list_notes(
     return tuple(reasons)
 
 
-def _show_procedure(asked: certainty.JudgedQuestion, document: str, failures: tuple[Problem, ...], *, is_recognised: bool) -> Reply:
+def _show_procedure(asked: JudgedQuestion, document: str, failures: tuple[Problem, ...], *, is_recognised: bool) -> Reply:
     """Return the rules of the document that has a vendor's procedure. The status stays only if the system was recognised."""
     search_result = asked.search_result
     document_hits = [hit for hit in search_result.hits if hit.entry.document == document]
@@ -180,9 +179,8 @@ def _show_procedure(asked: certainty.JudgedQuestion, document: str, failures: tu
     shown = withhold_verdict(asked.decision, failures)
     if is_recognised:
         shown = shown._replace(status=asked.decision.status, assumed=asked.decision.assumed)
-    frame = ReplyFrame(
-        document_hits[0].entry.procedure, kind=PROCESS, notes=describe_unknown_names(asked), passages=passages, more_rules=remaining
-    )
+    notes = describe_unknown_names(asked)
+    frame = ReplyFrame(document_hits[0].entry.procedure, kind=PROCESS, notes=notes, passages=passages, more_rules=remaining)
     return Reply(asked.judgement, shown, frame)
 
 
@@ -191,7 +189,7 @@ def _merge_passages(*rules: Sequence[Rule]) -> tuple[Rule, ...]:
     return tuple(dict.fromkeys(chain(*rules)))[:PASSAGES_MAX]
 
 
-def _find_allowing_rule(asked: certainty.JudgedQuestion) -> list[Rule]:
+def _find_allowing_rule(asked: JudgedQuestion) -> list[Rule]:
     """Return at most one rule that allows a topic of the question. Search may miss it among the words that it could not read."""
     # The check of a topic is `part_of` the rule that can be quoted.
     rule_id_by_check = {}
@@ -203,7 +201,7 @@ def _find_allowing_rule(asked: certainty.JudgedQuestion) -> list[Rule]:
     return look_up_rules(rule_ids[:1], asked)
 
 
-def look_up_rules(rule_ids: Sequence[str], asked: certainty.JudgedQuestion) -> list[Rule]:
+def look_up_rules(rule_ids: Sequence[str], asked: JudgedQuestion) -> list[Rule]:
     """Return the rules with these ids, in their order, as search would show them."""
     try:
         entries = {entry.rule.clause: entry for entry in asked.rule_index.entries(asked.rule_index.numbers(rule_ids)).values()}

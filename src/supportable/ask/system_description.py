@@ -22,7 +22,7 @@ from supportable.upgrades.successors import SERVICE_PACK_OF
 def read_description(text: str, question: PolicyQuery) -> Reading:
     """Return what `ask` reads in the words; raise `UsageError` where they name no system, or several.
 
-    Words that were not recognised are in `deployment.words`, without fields.
+    Words that were not recognised are in `deployment.parsed_phrases`, without values.
 
     >>> read_description("RHEL 9.6 pacemaker cluster with DRBD", PolicyQuery(as_of="2026-06-30")).deployment.name
     'rhel-9-drbd'

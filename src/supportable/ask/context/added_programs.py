@@ -43,8 +43,6 @@ _ALTERNATIVE = re.compile(r"(?i) or |(?: and |/)\d")
 
 
 class _ProgramName(NamedTuple):
-    """The name of a program, and its offsets in the text."""
-
     words: str
     start: int
     end: int
@@ -97,9 +95,9 @@ def _find_addition(text: str, name: _ProgramName, known_facts: Fields) -> additi
         return offsets
     # Of a SQL Server, "It runs PostgreSQL 16" names a second program, whereas "It runs SQL Server 2019" corrects the release.
     known_product = known_facts.get(WORKLOAD_PRODUCT, OTHER)
-    is_other_product = (
-        known_product != OTHER and applications.read_application(name.words).get(WORKLOAD_PRODUCT, known_product) != known_product
-    )
+    if known_product == OTHER:
+        return None
+    is_other_product = applications.read_application(name.words).get(WORKLOAD_PRODUCT, known_product) != known_product
     return additions.find_it_runs(text, name.start, name.end) if is_other_product else None
 
 

@@ -51,9 +51,8 @@ def has_only_dates(name: str) -> bool:
 
 def is_only_programs(deployment: Deployment) -> bool:
     """Return whether a text has named programs, and nothing else."""
-    return bool(deployment.programs) and not (
-        deployment.parsed_phrases or deployment.unread_clauses or deployment.facts or deployment.nodes
-    )
+    has_more = deployment.parsed_phrases or deployment.unread_clauses or deployment.facts or deployment.nodes
+    return bool(deployment.programs) and not has_more
 
 
 def _names_only_machines(words: str) -> bool:

@@ -351,7 +351,6 @@ def _rename_facts(facts: Fields, pair: Phrase, *, with_node_facts: bool) -> Fiel
 
 
 def _remove_fields(found: Sequence[Statement], fields: set[str], *, among: Sequence[Statement]) -> tuple[Statement, ...]:
-    """Return all statements, with these fields taken out of some of them."""
     statements = []
     for statement in found:
         if statement in among:
@@ -368,7 +367,6 @@ def _other_statements(sides: Sequence[_Side], preferred: _Side | None) -> list[S
 
 
 def _with_only_side(system: SystemStatements, field: str, preferred: _Side | None, sides: Sequence[_Side]) -> SystemStatements:
-    """Return the system without the facts of the other sides."""
     dropped = _other_statements(sides, preferred)
     fields = {field, *DEPENDENT_FIELDS.get(field, ())}
     return system._replace(statements=_remove_fields(system.statements, fields, among=dropped))

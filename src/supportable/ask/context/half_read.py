@@ -27,7 +27,7 @@ from supportable.facts.fields import FIELDS
 from supportable.formatting.words import joined
 from supportable.language.tokens import STOP
 from supportable.language.words import is_system_part, word_list
-from supportable.search.query import search_word_list as search_words
+from supportable.search.query import search_word_list
 
 REACH = 3
 """Unread words within this many tokens of a safeguard must affirm it. Further away, only a hedge raises a doubt."""
@@ -52,15 +52,15 @@ class FactInDoubt(NamedTuple):
 
 def find_facts_in_doubt(reading: TextReading, statements: Sequence[Statement]) -> list[FactInDoubt]:
     """Return the doubts about the statements of one system in a question."""
-    context = _DoubtFinder(reading, statements)
-    return [*_list_undone_facts(context), *_list_ambiguous_editions(context), *_list_vague_names(statements, context)]
+    finder = _DoubtFinder(reading, statements)
+    return [*_list_undone_facts(finder), *_list_ambiguous_editions(finder), *_list_vague_names(statements, finder)]
 
 
-def _list_undone_facts(context: _DoubtFinder) -> list[FactInDoubt]:
+def _list_undone_facts(finder: _DoubtFinder) -> list[FactInDoubt]:
     """Return the first open doubt about each safeguard and each yes-or-no setting."""
     doubts: dict[str, FactInDoubt] = {}
     affirmed: set[str] = set()
-    mentions = [*context.statements, *context.list_bare_nouns()]
+    mentions = [*finder.statements, *finder.list_bare_nouns()]
     for statement in sorted(mentions, key=lambda statement: statement.first):
         absence = find_absence(statement.fields)
         possible_facts = absence or _invert_settings(statement)
@@ -68,14 +68,14 @@ def _list_undone_facts(context: _DoubtFinder) -> list[FactInDoubt]:
             continue
         field = next(iter(possible_facts))
         is_safeguard = bool(absence)
-        is_stated = statement in context.statements  # A bare noun is not.
+        is_stated = statement in finder.statements  # A bare noun is not.
         needs_affirming = is_safeguard and is_stated and field not in affirmed
 
-        span = context.find_hedge(statement)
+        span = finder.find_hedge(statement)
         if span is None and is_safeguard:
-            span = context.find_afterthought(statement)
+            span = finder.find_afterthought(statement)
         if span is None and needs_affirming:
-            span = context.find_unaffirmed(statement)
+            span = finder.find_unaffirmed(statement)
 
         if span is not None:
             doubts.setdefault(field, FactInDoubt(span, possible_facts))
@@ -86,7 +86,7 @@ def _list_undone_facts(context: _DoubtFinder) -> list[FactInDoubt]:
                 doubts.pop(field, None)
 
     # "good luck instead of fencing": the safeguard is the alternative that was not chosen.
-    for statement in context.reading.rejected:
+    for statement in finder.reading.rejected:
         absence = find_absence(statement.fields)
         if absence and affirmed.isdisjoint(absence):
             field = next(iter(absence))
@@ -103,20 +103,20 @@ def _invert_settings(statement: Statement) -> Fields:
     return opposites
 
 
-def _list_ambiguous_editions(context: _DoubtFinder) -> Iterator[FactInDoubt]:
+def _list_ambiguous_editions(finder: _DoubtFinder) -> Iterator[FactInDoubt]:
     """Yield each edition that was given to the operating system but may be the application's.
 
     "SQL Server 2022 FCI on Windows Server 2022, Standard edition": both have such an edition.
     """
-    stated = {field for statement in context.statements for field in statement.fields}
+    stated = {field for statement in finder.statements for field in statement.fields}
     application_lacks_edition = WORKLOAD_RELEASE in stated and EDITION not in stated
     if not application_lacks_edition:
         return
-    for statement in context.statements:
+    for statement in finder.statements:
         edition = statement.fields.get(OS_EDITION)
         if edition is None or edition not in FIELDS[EDITION].values:
             continue
-        follows_a_name = statement.first - 1 in context.reading.text.name_at
+        follows_a_name = statement.first - 1 in finder.reading.text.name_at
         if follows_a_name or OS_RELEASE in statement.fields:
             # "Windows Server 2022 Standard" leaves no doubt.
             continue
@@ -124,13 +124,13 @@ def _list_ambiguous_editions(context: _DoubtFinder) -> Iterator[FactInDoubt]:
         yield FactInDoubt(statement.span, {EDITION: edition}, reason)
 
 
-def _list_vague_names(statements: Sequence[Statement], context: _DoubtFinder) -> Iterator[FactInDoubt]:
+def _list_vague_names(statements: Sequence[Statement], finder: _DoubtFinder) -> Iterator[FactInDoubt]:
     """Yield the names that may mean another machine or product, unless a later clause is clear."""
     for statement in statements:
         if not statement.possible_facts:
             continue
-        _, clause_end = context.clause_at(statement.first)
-        later = [other for other in context.reading.statements if other.first >= clause_end]
+        _, clause_end = finder.clause_at(statement.first)
+        later = [other for other in finder.reading.statements if other.first >= clause_end]
         if any(other.fields.keys() == statement.possible_facts.keys() for other in later):
             continue
         reason = "may mean the nodes or another machine"
@@ -238,7 +238,6 @@ class _DoubtFinder(Clauses):
                 return
 
     def _is_with_after_a_thing(self, index: int) -> bool:
-        """Whether a token is a `with` that follows a statement or a part of the system."""
         if index == 0 or self.words[index] != "with":
             return False
         return index - 1 in self._statement_at or is_system_part(self.words[index - 1])
@@ -278,7 +277,7 @@ class _DoubtFinder(Clauses):
         if not begins_sentence and self.reading.written(index, index + 1).istitle():
             # A name, such as a vendor's.
             return True
-        fillers = (word_list("small"), search_words("verdict"), _LINKING_WORDS, CLAUSE_ENDS, JOINING)
+        fillers = (word_list("small"), search_word_list("verdict"), _LINKING_WORDS, CLAUSE_ENDS, JOINING)
         return any(word in words for words in fillers)
 
     def _says_how_it_is_done(self, statement: Statement) -> bool:

@@ -101,8 +101,6 @@ def find_complaints(reading: TextReading) -> list[Span]:
 
 
 class _SideClauses(Clauses):
-    """What the clauses around a question are about."""
-
     def list_side_clauses(self) -> Iterator[Span]:
         """Yield the clauses that are outside the question proper."""
         is_asking = False  # True from a word such as "is" or "can" to the end of its sentence.

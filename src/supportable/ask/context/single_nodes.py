@@ -94,9 +94,8 @@ def _split_by_node(reading: TextReading, clauses: Sequence[Span], field: str) ->
         is_replaced = statement in overlapping and any(_is_inside(statement, clause) for clause in clauses)
         if not is_replaced:
             kept.append(statement)
-    difference = Statement(
-        node_statements[0].first, node_statements[-1].last, {}, node_variants=tuple(statement.fields for statement in node_statements)
-    )
+    variants = tuple(statement.fields for statement in node_statements)
+    difference = Statement(node_statements[0].first, node_statements[-1].last, {}, node_variants=variants)
     statements = sorted((*kept, difference), key=lambda statement: statement.first)
     subjects = {first for first, _ in clauses}
     return reading._replace(

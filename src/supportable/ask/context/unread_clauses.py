@@ -96,7 +96,7 @@ def find_quotations(
     asides: Sequence[str],
     programs: Sequence[Program],
 ) -> list[Quotation]:
-    """Return what to quote, in the order of the text. `asides` and `programs` were taken out before it was read."""
+    """Return what to quote, in the order of the text. `asides` (misleading clauses) and `programs` were taken out before it was read."""
     taken_out = {word: _WordUse.RELEASE for program in programs for word in _WORD.findall(program.name)}
     taken_out |= dict.fromkeys(_WORD.findall(" ".join(asides)), _WordUse.UNKNOWN)
     words = list(_trace_words(typed, reading.words, _list_uses(reading, system, unrecognised), taken_out))
@@ -125,9 +125,8 @@ def _list_uses(reading: TextReading, system: SystemStatements, unrecognised: Unr
     name_tokens = places_in((name.first, name.last) for name in reading.text.names)
     releases = places_in((name.first, name.last) for name in reading.text.names if name.has_release)
     cues = places_in(span for spans in reading.cues.values() for span in spans)
-    statements = [
-        statement for statement in (*reading.statements, *system.statements, *reading.rejected) if fields_of(statement) or statement.denied
-    ]
+    all_statements = (*reading.statements, *system.statements, *reading.rejected)
+    statements = [statement for statement in all_statements if fields_of(statement) or statement.denied]
     fact_tokens = places_in(statement.span for statement in statements)
     # A later layer overwrites an earlier one.
     layers = {

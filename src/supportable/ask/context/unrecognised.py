@@ -235,11 +235,8 @@ def _is_about_whole_system(reading: TextReading, question: str, *, has_a_point: 
     """Return whether a short text asks about more than a date, one feature or a lone release."""
     if len(reading.words.split()) > LONG_POST_WORDS or _FOR_A_DATE.search(question):
         return False
-    products = [
-        statement
-        for statement in reading.statements
-        if not statement.fields.keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR))
-    ]
+    product_fields = {WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR}
+    products = [statement for statement in reading.statements if not product_fields.isdisjoint(statement.fields)]
     if len(products) < 2 and not is_clustered(reading.statements, reading.cues, reading.known_facts):
         return False
     has_release = any(name.has_release for name in reading.text.names)

@@ -7,9 +7,8 @@ The three public functions run in this order:
 3. `remove_unstated_facts`: what is negated or removed ("snapshots removed"), describes something else ("backups to Azure"),
    only begins a longer name ("Azure Files"), or is the state before a change (the iSCSI of "we move from iSCSI to SMB").
 
-A *statement* is a run of tokens with the facts that it gives. It is a *subject* if it only says which system is meant: products,
-releases and size. A *cue* is a word that the packs mark with a role, such as `UNDOES_NEXT` or `CHANGE`. A cue is *unread* if no phrase
-of a pack has taken its words. A *span* counts tokens.
+A *statement* is a run of tokens with the facts that it gives. A *cue* is a word that the packs mark with a role, such as
+`UNDOES_NEXT` or `CHANGE`. A cue is *unread* if no phrase of a pack has taken its words. A *span* counts tokens.
 """
 
 from __future__ import annotations
@@ -144,8 +143,6 @@ def remove_unstated_facts(reading: TextReading, system: SystemStatements) -> Sys
 
 
 class _UnstatedFactFinder(Clauses):
-    """The clauses of a text, with the statements and cues in them."""
-
     def __init__(self, reading: TextReading, system: SystemStatements) -> None:
         super().__init__(reading, system.statements)
         self.explained = reading.explained | system.recognised
@@ -254,7 +251,6 @@ class _UnstatedFactFinder(Clauses):
         return word_list("machines").isdisjoint(word_forms(self.reading.written(index, index + 1)))
 
     def _unread_cues(self, cue: str) -> list[Span]:
-        """Return the spans of a cue whose words no phrase has read."""
         return [span for span in self.reading.cues.get(cue, ()) if self.explained.isdisjoint(range(*span))]
 
     def _is_asked_or_demanded(self, cue: Span) -> bool:
@@ -282,9 +278,8 @@ class _UnstatedFactFinder(Clauses):
         """Yield a statement, and those of its kind that follow it directly or after "and", as in "snapshots and vMotion"."""
         yield first
         for left, right in pairwise(self.statements[self.statements.index(first) :]):
-            if not JOINING.issuperset(self.words[left.last : right.first]) or only_identifies_system(right) != only_identifies_system(
-                first
-            ):
+            is_same_kind = only_identifies_system(right) == only_identifies_system(first)
+            if not is_same_kind or not JOINING.issuperset(self.words[left.last : right.first]):
                 return
             yield right
 
@@ -309,7 +304,6 @@ def _describes_a_machine(statement: Statement) -> bool:
 
 
 def _merge_overlapping(spans: Sequence[Span]) -> list[Span]:
-    """Return spans in order, with those that overlap as one."""
     merged: list[Span] = []
     for first, last in sorted(spans):
         if merged and first < merged[-1][1]:

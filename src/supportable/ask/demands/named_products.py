@@ -47,8 +47,6 @@ class _Span(NamedTuple):
 
 
 class _Mention(NamedTuple):
-    """A product, and where a text names it."""
-
     span: _Span
     product: Product
 

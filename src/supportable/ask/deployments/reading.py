@@ -153,11 +153,8 @@ def _parse(
 ) -> ParsedQuestion:
     typed = clean_post(words[:TEXT_MAX])
     explanations = [UnderstoodPhrase(word, f"read as `{meant}`", {}) for word, meant in typos_in(typed).items()]
-    explanations += [
-        UnderstoodPhrase(condition.words, "an assumption that these words do not settle", {})
-        for condition in repeated
-        if not condition.facts
-    ]
+    unsettled = [condition.words for condition in repeated if not condition.facts]
+    explanations += [UnderstoodPhrase(clause, "an assumption that these words do not settle", {}) for clause in unsettled]
     text = correct_typos(typed)
     time = find_asked_time(text, today) if today else None
     if time:

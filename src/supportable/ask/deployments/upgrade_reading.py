@@ -108,10 +108,8 @@ def _propose_targets(before: ParsedQuestion, levels: tuple[str, ...], target: st
 def _find_change(old: Values, new: Values, levels: tuple[str, ...]) -> KnownValues:
     """Return the new values of a part, if it moves to a later release or update and the products stay the same."""
     other_parts = [part for part in _LEVELS if part != levels]
-    if any(
-        old.get(field) != new.get(field)
-        for field in chain((field_names.WORKLOAD_PRODUCT, field_names.CLUSTER_SOFTWARE, field_names.HYPERVISOR), *other_parts)
-    ):
+    products = (field_names.WORKLOAD_PRODUCT, field_names.CLUSTER_SOFTWARE, field_names.HYPERVISOR)
+    if any(old.get(field) != new.get(field) for field in chain(products, *other_parts)):
         return {}
     field = next((field for field in levels if old.get(field) != new.get(field)), None)
     if field is None or field not in old or field not in new:

@@ -42,7 +42,7 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.fields import FIELDS, written_question
-from supportable.facts.scopes import fits
+from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.single_server import has_uncounted_nodes
 from supportable.facts.truth import TRUE
 from supportable.facts.unclear_inputs import find_doubted
@@ -140,10 +140,9 @@ class NextQuestion(NamedTuple):
         if self.field == OS_MINOR_RELEASE and str(self.known.get(OS_RELEASE)).endswith(f"-{major}") and minor.isdecimal():
             return {OS_MINOR_RELEASE: int(minor)}
         if understood.fields and not understood.unread_spans:
-            runs_hypervisor = self.field in (WORKLOAD_PRODUCT, OS_RELEASE, CLUSTER_SOFTWARE) and isinstance(
-                understood.fields.get(HYPERVISOR), str
-            )
-            runs_nothing_else = {*self.known, *understood.fields}.isdisjoint((WORKLOAD_PRODUCT, OS_RELEASE, CLUSTER_SOFTWARE))
+            software_fields = (WORKLOAD_PRODUCT, OS_RELEASE, CLUSTER_SOFTWARE)
+            runs_hypervisor = self.field in software_fields and isinstance(understood.fields.get(HYPERVISOR), str)
+            runs_nothing_else = {*self.known, *understood.fields}.isdisjoint(software_fields)
             if runs_hypervisor and runs_nothing_else:
                 return {**_as_answers(understood.fields), **AS_HOSTS}
             return {**initial, **_as_answers(understood.fields)}
@@ -174,7 +173,7 @@ class NextQuestion(NamedTuple):
         return f"<NextQuestion {self.field}: {self.text!r}>"
 
 
-def _as_answers(facts: Mapping[str, Value | Absence]) -> dict[str, Value | None]:
+def _as_answers(facts: KnownValues) -> dict[str, Value | None]:
     return {name: "none" if isinstance(value, Absence) else value for name, value in facts.items()}
 
 
@@ -230,11 +229,11 @@ def questions_left(answer: Answer, judgement: Judgement, answers: Answers) -> It
         yield _ask_about_traps(faults)
 
 
-def _ask_for_field(field: str, known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> NextQuestion:
+def _ask_for_field(field: str, known: KnownValues, answer: Answer, judgement: Judgement) -> NextQuestion:
     return _complete_question(OpenQuestion(question_of(field), (field,), ""), field, known, answer, judgement)
 
 
-def _ask_about_design(known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
+def _ask_about_design(known: KnownValues, answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
     """Yield the questions that no rule needs, but whose replies decide which traps are offered."""
     for entry in last_questions():
         if entry.field not in known and fits(entry.when, known):
@@ -262,7 +261,7 @@ def _list_unread_fields(answer: Answer, judgement: Judgement) -> list[str]:
     return list(dict.fromkeys(fields))
 
 
-def _ask_about_single_node_doubts(known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
+def _ask_about_single_node_doubts(known: KnownValues, answer: Answer, judgement: Judgement) -> Iterator[NextQuestion]:
     """Yield a question for each field that is in doubt on one node. The reply replaces the doubtful words, for all nodes."""
     if answer.status != OPEN:
         return
@@ -291,10 +290,8 @@ def _depends_on_node_count(answer: Answer, judgement: Judgement) -> bool:
 
 def list_open_fields(answer: Answer, judgement: Judgement) -> list[OpenQuestion]:
     """Return only the text and the field of the answer's own open questions. That takes far less work than `questions_left`."""
-    return [
-        OpenQuestion(_choose_text(question, field), (field,), "")
-        for question, field in _remaining_questions(answer, _find_known_values(judgement), {})
-    ]
+    remaining = _remaining_questions(answer, _find_known_values(judgement), {})
+    return [OpenQuestion(_choose_text(question, field), (field,), "") for question, field in remaining]
 
 
 def _find_known_values(judgement: Judgement) -> dict[str, Value | Absence]:
@@ -307,7 +304,7 @@ def _choose_text(question: OpenQuestion, field: str) -> str:
     return question.text if has_options(field) else written_question(field) or question.text
 
 
-def _remaining_questions(answer: Answer, known: Mapping[str, Value | Absence], answers: Answers) -> Iterator[tuple[OpenQuestion, str]]:
+def _remaining_questions(answer: Answer, known: KnownValues, answers: Answers) -> Iterator[tuple[OpenQuestion, str]]:
     """Yield each of the answer's questions that is still open, with the field to ask for."""
 
     def is_open(field: str) -> bool:
@@ -324,7 +321,7 @@ def _remaining_questions(answer: Answer, known: Mapping[str, Value | Absence], a
             yield question._replace(fields=tuple(open_fields)), askable[0]
 
 
-def _list_opening_questions(answer: Answer, known: Mapping[str, Value | Absence]) -> Iterator[OpenQuestion]:
+def _list_opening_questions(answer: Answer, known: KnownValues) -> Iterator[OpenQuestion]:
     """Yield the questions to ask before the operating system and cluster software, because they narrow those down."""
     if answer.only_rule is None and asks_for_identity(answer.questions):
         yield from (OpenQuestion(entry.text, (entry.field,), "") for entry in first_questions() if fits(entry.when, known))
@@ -359,9 +356,7 @@ def _missing_fields(finding: Finding) -> set[str]:
     return {fact_used.field for fact_used in finding.missing}
 
 
-def _complete_question(
-    question: OpenQuestion, field: str, known: Mapping[str, Value | Absence], answer: Answer, judgement: Judgement
-) -> NextQuestion:
+def _complete_question(question: OpenQuestion, field: str, known: KnownValues, answer: Answer, judgement: Judgement) -> NextQuestion:
     """Complete a question with its choices, its hint and its reason."""
     fields = question.fields if has_options(field) else (field,)
     # Users need no hint to find out which application they run.

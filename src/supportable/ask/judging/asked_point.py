@@ -54,7 +54,7 @@ def _advice_about(point: set[str], decision: Decision, deployment: Deployment, p
 
 
 def _is_condition_on(point: set[str], assumption: Assumption) -> bool:
-    """Return whether an assumption is a condition of the headline (it has `if_so`), and is there only because of the point."""
+    """Return whether an assumption is a condition of the headline (it has a `condition`), and is there only because of the point."""
     if not assumption.condition:
         return False
     if not assumption.fields:

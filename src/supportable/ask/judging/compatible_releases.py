@@ -142,11 +142,8 @@ def _waits_for_update(pair_outcome: ClauseOutcome, with_defaults: WithDefaults) 
     """Return whether a rule is undecided for lack of a fact, and not because its table is silent."""
     if pair_outcome.code != UNKNOWN_BUT_HARMLESS:
         return False
-    return any(
-        isinstance(fact_used.fact, Unknown)
-        for result in with_defaults.evaluator.evaluate_clause(pair_outcome)
-        for fact_used in result.reads
-    )
+    results = with_defaults.evaluator.evaluate_clause(pair_outcome)
+    return any(isinstance(fact_used.fact, Unknown) for result in results for fact_used in result.reads)
 
 
 def _judge_editions(deployment: Deployment, packs: Sequence[Compiled]) -> dict[str, ClauseOutcome]:

@@ -15,6 +15,7 @@ from supportable.answer.caveats import Caveats, EndKind
 from supportable.answer.coverage.products import shipped_with_system
 from supportable.answer.decision import Decision
 from supportable.answer.details import add_details
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.headline_subjects import LifeCycle, Phase
 from supportable.answer.life_cycle import dated_tables
@@ -71,14 +72,13 @@ def confirm_release(deployment: Deployment, engine: QuestionEngine) -> Decision 
     decision = decide_life_cycle(deployment, "", engine)
     if decision is None or decision.status != SUPPORTED or not isinstance(decision.headline_subject, LifeCycle):
         return None
+    cycle = decision.headline_subject
     has_firm_end = decision.expiry is not None and not decision.expiry.assumed
     is_undated_hypervisor = decision.expiry is None and HYPERVISOR in stated_facts(deployment)
     is_certain = has_firm_end or is_undated_hypervisor
-    if not is_certain or decision.headline_subject.part_of:
+    if not is_certain or cycle.part_of:
         return None
-    return decision._replace(
-        headline_subject=LifeCycle(decision.headline_subject.release, decision.headline_subject.phases[:1], is_asked=False)
-    )
+    return decision._replace(headline_subject=LifeCycle(cycle.release, cycle.phases[:1], is_asked=False))
 
 
 def decide_life_cycle(deployment: Deployment, question: str, engine: QuestionEngine) -> Decision | None:
@@ -103,9 +103,8 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: QuestionEng
         if full_decision.problems or asks_if_supported(question):
             return None
         # "No end of support is known for Pacemaker 2.1".
-        return Decision(
-            OPEN, full_decision.as_of, involved=full_decision.involved, about=POINT, headline_subject=LifeCycle(release_phrase.typed)
-        )
+        undated = LifeCycle(release_phrase.typed)
+        return Decision(OPEN, full_decision.as_of, involved=full_decision.involved, about=POINT, headline_subject=undated)
     cycle = _describe_major_release(release_rules, assessment, full_decision)
     if len(_list_releases(dict(release_phrase.values))) > 1:
         # "VCF 5.2" stands for several releases, and gets the dates of the vSphere that it contains.
@@ -117,7 +116,7 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: QuestionEng
         cycle = cycle._replace(release=streams.release)
     elif streams:
         # "RHEL 9.4" ends before RHEL 9.
-        decision, cycle = _narrow_to_minor(decision, cycle, streams, assessment)
+        decision, cycle = _narrow_to_minor(decision, cycle, streams, assessment.context)
     cycle = _put_asked_phase_first(cycle, " ".join((question, *topics_of(deployment))))
     if decision.status != SUPPORTED:
         return decision._replace(headline_subject=cycle)
@@ -205,7 +204,7 @@ def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcom
     problems = (*full_decision.problems[:1], *(problem for problem in full_decision.problems[1:] if problem.part_of))
     expiry = end.as_end() if end and not full_decision.problems else full_decision.expiry
     # Only the dates were used, so the age of the other rules does not matter.
-    knowledge = full_decision.policy_data._replace(read_on="") if full_decision.policy_data.dates_as_of else full_decision.policy_data
+    policy_data = full_decision.policy_data._replace(read_on="") if full_decision.policy_data.dates_as_of else full_decision.policy_data
     status = full_decision.status if full_decision.problems else SUPPORTED
     return Decision(
         status=status,
@@ -216,7 +215,7 @@ def _narrow_to_life_cycles(full_decision: Decision, rules: Sequence[ClauseOutcom
         ends=(end.as_end(),) if end else (),
         expiry=expiry,
         caveats=Caveats(superseded_update=full_decision.caveats.superseded_update),
-        policy_data=knowledge,
+        policy_data=policy_data,
         about=POINT,
     )
 
@@ -284,7 +283,6 @@ def _is_bought(end: EndDate | None) -> bool:
 
 
 def _ends_paid_phase(end: EndDate | None, phases: Sequence[Phase]) -> bool:
-    """Return whether an end falls on the last day of a paid phase after regular support."""
     return end is not None and any(phase.is_paid and phase.until == end.day for phase in phases[1:])
 
 
@@ -302,17 +300,15 @@ def _describe_needed_update(cell: object, node: Values) -> str:
     return ""
 
 
-def _narrow_to_minor(
-    decision: Decision, major: LifeCycle, streams: UpdateStreams, assessment: RuleEvaluation
-) -> tuple[Decision, LifeCycle]:
+def _narrow_to_minor(decision: Decision, major: LifeCycle, streams: UpdateStreams, context: RuleContext) -> tuple[Decision, LifeCycle]:
     """Put the update streams of a minor release before the life cycle of its major release."""
     updated = [phase._replace(name=f"{major.release}, kept up to date") for phase in major.phases[:1] if phase.until]
-    target = choose_update(assessment.context, as_of=decision.as_of)
+    target = choose_update(context, as_of=decision.as_of)
     cycle = LifeCycle(streams.release, (*list_streams(streams), *updated), successor=target.release if target else "", source=major.source)
     if decision.problems:
         # "When does EUS for RHEL 9.4 end?": a rule has already found that it is over.
         return decision, cycle
-    end = make_stream_end(streams, streams.own or streams.minors.table, assessment.context)
+    end = make_stream_end(streams, streams.own or streams.minors.table, context)
     if end is None or end.day < decision.as_of:
         # A stream is on sale, and nobody said whether it was bought.
         return decision._replace(status=OPEN, stack=()), cycle

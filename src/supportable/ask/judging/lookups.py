@@ -55,16 +55,14 @@ def decide_node_limit(system: AskedSystem, engine: QuestionEngine) -> Decision |
     within, beyond = decide_size(bounds[index]), decide_size(bounds[index] + 1)
     if (within.status, beyond.status) == (SUPPORTED, NOT_COVERED):
         # No rule forbids more nodes, but no document covers them either.
-        return beyond._replace(
-            headline_subject=NodeLimit(bounds[index], is_stated=False), passed_checks=within.passed_checks, stack=(), about=POINT
-        )
+        covered = NodeLimit(bounds[index], is_stated=False)
+        return beyond._replace(headline_subject=covered, passed_checks=within.passed_checks, stack=(), about=POINT)
     if within.status != SUPPORTED or beyond.status not in REFUSED or beyond.problems[0].clause not in clauses:
         return None
     rule = beyond.problems[0]
     limit = PassedCheck(rule.issuer, rule.clause, f"{clauses[rule.clause].says} ({rule.document})")
-    return within._replace(
-        headline_subject=NodeLimit(bounds[index], is_stated=True), passed_checks=(limit, *within.passed_checks), about=POINT
-    )
+    checks = (limit, *within.passed_checks)
+    return within._replace(headline_subject=NodeLimit(bounds[index], is_stated=True), passed_checks=checks, about=POINT)
 
 
 def _list_upper_bounds(clauses: Iterable[Clause]) -> list[int]:

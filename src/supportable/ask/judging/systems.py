@@ -280,9 +280,8 @@ def _with_size(deployment: Deployment, size: int) -> Deployment:
 def without_special_application(deployment: Deployment) -> Deployment:
     """Return the deployment with what `NO_APPLICATION` assumes, so that a check of its file finds the same."""
     implied = ParsedPhrase("no application named", NO_APPLICATION.text, ((WORKLOAD_PRODUCT, ANY_APPLICATION),), TRIED_SOURCE, implied=True)
-    return suppose_values(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED_SOURCE)._replace(
-        parsed_phrases=(*deployment.parsed_phrases, implied)
-    )
+    supposed = suppose_values(deployment, {WORKLOAD_PRODUCT: ANY_APPLICATION}, source=TRIED_SOURCE)
+    return supposed._replace(parsed_phrases=(*deployment.parsed_phrases, implied))
 
 
 def _is_more_informative(tried: Decision, initial: Decision) -> bool:

@@ -397,7 +397,6 @@ def _may_be_of_two_things(problem: Problem, asked: JudgedQuestion) -> bool:
 
 
 def _list_cited_words(problem: Problem) -> list[str]:
-    """Return the phrases that gave the facts on which a problem rests."""
     return [location.words for location in problem.where if location.words]
 
 
@@ -447,9 +446,8 @@ def _is_misread(problem: Problem, asked: JudgedQuestion) -> bool:
 
 def _find_only_cause(problem: Problem, parsed: ParsedQuestion) -> str | None:
     """Return the word on which a problem rests, if there is only one besides the names of products."""
-    product_names = {
-        phrase.typed for phrase in parsed.deployment.parsed_phrases if not dict(phrase.values).keys().isdisjoint(IDENTIFYING_FIELDS)
-    }
+    phrases = parsed.deployment.parsed_phrases
+    product_names = {phrase.typed for phrase in phrases if not dict(phrase.values).keys().isdisjoint(IDENTIFYING_FIELDS)}
     cited = [words for words in _list_cited_words(problem) if words not in product_names]
     causes = set(words_of(" ".join(cited))) - search_word_list("stop")
     if len(causes) != 1:

@@ -230,14 +230,8 @@ def _add_reason(decision: Decision, system: AskedSystem, engine: QuestionEngine)
     field = decision.questions[0].fields[0]
     if field == ROLLING_UPGRADE and decision.caveats.unfinished_upgrade:
         return decision  # The notes on the upgrade say that.
-    if decision.doubts or field in (
-        WORKLOAD_RELEASE,
-        "workload.product",
-        "workload.topology",
-        "nodes.hypervisor",
-        "nodes",
-        *IDENTITY_FIELDS,
-    ):
+    identifies_system = field in (WORKLOAD_RELEASE, WORKLOAD_PRODUCT, "workload.topology", "nodes.hypervisor", NODES, *IDENTITY_FIELDS)
+    if decision.doubts or identifies_system:
         return decision
     # A rule asks for a fact only once the release is known. So if none does for the system as stated, try the last two releases
     # of its operating system. The newest comes last: products often do not run on it yet.

@@ -129,9 +129,8 @@ def add_yes_or_no(verdict: Reply, asked: JudgedQuestion) -> Reply:
         # "is fencing required on sles 15 sp7": the system without fencing is hypothetical, so it
         # has no rows, and nothing more needs to be known about it.
         decision = decision._replace(about=POINT, stack=(), questions=(), assumed=())
-        frame = frame._replace(
-            headline=describe_requirement(direct_answer), notes=(*frame.notes, describe_checked_system(direct_answer)), asked_about=None
-        )
+        headline = describe_requirement(direct_answer)
+        frame = frame._replace(headline=headline, notes=(*frame.notes, describe_checked_system(direct_answer)), asked_about=None)
     return Reply(judgement, decision, frame)
 
 

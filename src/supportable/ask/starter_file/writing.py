@@ -185,7 +185,6 @@ def _write_topics(deployment: Deployment) -> Iterator[str]:
 
 
 def _write_components(deployment: Deployment) -> Iterator[str]:
-    """Yield the section `third_party`."""
     components = _list_components(deployment)
     if components:
         yield f"{THIRD_PARTY}:"
@@ -199,7 +198,6 @@ def _list_components(deployment: Deployment) -> list[ResolvedComponent]:
 
 
 def _write_assumed(assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
-    """Yield the section `assumed`."""
     if assumed:
         yield add_comment(f"{ASSUMED}:", "not stated in the question; a value elsewhere in this file replaces it")
     for field, value in assumed.items():

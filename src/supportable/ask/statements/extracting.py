@@ -219,9 +219,8 @@ def _read_in_passes(typed: str, known_facts: Fields) -> TextReading:
     hidden = places_in(skipped)
 
     # 2. Topics, by their ids or as an answer prints them.
-    topics = _drop_hidden(
-        [*find_topics(words, tokenised, form, phrase_matches), *find_printed_facts(words, tokenised, phrase_matches)], hidden
-    )
+    named_topics = [*find_topics(words, tokenised, form, phrase_matches), *find_printed_facts(words, tokenised, phrase_matches)]
+    topics = _drop_hidden(named_topics, hidden)
     cues = _cues_outside(cues, _positions_of(topics))
     hidden |= _positions_of(topics)
 
@@ -378,9 +377,8 @@ def _replace_statements(reading: TextReading, old: Sequence[Statement], new: Sta
     statements.append(new)
     statements.sort(key=lambda statement: statement.first)
     positions = range(*new.span)
-    return reading._replace(
-        statements=tuple(statements), recognised=reading.recognised.union(positions), explained=reading.explained.union(positions)
-    )
+    recognised, explained = reading.recognised.union(positions), reading.explained.union(positions)
+    return reading._replace(statements=tuple(statements), recognised=recognised, explained=explained)
 
 
 def _read_as_hosts(reading: TextReading) -> TextReading:

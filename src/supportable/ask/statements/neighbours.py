@@ -42,9 +42,8 @@ def doubt_bare_roles(
 ) -> list[Statement]:
     """Return the statements, without the role of a domain controller that is only named beside a cluster or an application."""
     bare = [statement for statement in all_statements if _is_bare_controller(statement, names, question, tokenised)]
-    has_application = any(
-        facts.get(WORKLOAD_PRODUCT, "other") != "other" for facts in (known_facts, *(statement.all_facts for statement in all_statements))
-    )
+    fact_sets = (known_facts, *(statement.all_facts for statement in all_statements))
+    has_application = any(facts.get(WORKLOAD_PRODUCT, "other") != "other" for facts in fact_sets)
     if not bare or not (has_application or is_clustered(all_statements, cues, known_facts)):
         # "Windows Server 2022 domain controller" names no other machine, so the role is this one's.
         return list(all_statements)

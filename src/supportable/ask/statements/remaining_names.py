@@ -65,7 +65,6 @@ def read_remaining_names(
 
 
 def _find_names_outside(typed: str, hidden: Sequence[Span]) -> ParsedText:
-    """Return the names outside some spans."""
     rest = blank_spans(typed, hidden)
     names = mentions_in(rest, final=True)
     # A plain word is not a mistyped name.
@@ -98,9 +97,8 @@ def _drop_secondary_names(names: ParsedText, typed: str) -> ParsedText:
         if any(start <= mention.start < end for start, end in unread):
             side_mentions.append(mention)
     kept = tuple(mention for mention in names.mentions if mention not in side_mentions)
-    return names._replace(
-        mentions=kept, unread_spans=tuple(sorted((*names.unread_spans, *((mention.start, mention.end) for mention in side_mentions))))
-    )
+    side_spans = [(mention.start, mention.end) for mention in side_mentions]
+    return names._replace(mentions=kept, unread_spans=tuple(sorted((*names.unread_spans, *side_spans))))
 
 
 def _continues_another_list(name: TokenName, tokenised: TokenText, statements: Sequence[Statement]) -> bool:

@@ -82,8 +82,10 @@ class AskedTime(NamedTuple):
 def find_asked_time(text: str, today: str) -> AskedTime | None:
     """Return the time that the asking sentence is about.
 
-    >>> [find_asked_time(f"Is it supported {when}?", "2026-12-18").day for when in ("in 2028", "after January 2027", "in two years", "in 2026")]
-    ['2028-12-31', '2027-02-01', '2028-12-18', '2026-12-18']
+    >>> [find_asked_time(f"Is it supported {when}?", "2026-12-18").day for when in ("in 2028", "after January 2027")]
+    ['2028-12-31', '2027-02-01']
+    >>> [find_asked_time(f"Is it supported {when}?", "2026-12-18").day for when in ("in two years", "in 2026")]
+    ['2028-12-18', '2026-12-18']
     """
     sentences = sentences_of(text)
     asking = [sentence for sentence in sentences if is_asking(sentence)]
