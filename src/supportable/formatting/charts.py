@@ -94,10 +94,8 @@ def axis(first: str, until: str) -> tuple[ChartLabel, ...]:
 def _place_labels(texts: Mapping[date, str], start: date, span: int, *, narrow_gap: int, wide_gap: int) -> tuple[ChartLabel, ...]:
     positions = [percent((day - start).days, span) for day in texts]
     rarities = thin_out(positions, narrow_gap=narrow_gap, wide_gap=wide_gap)
-    return tuple(
-        ChartLabel(text=text, at="0%", across=format_percent(position), rare=rare)
-        for text, position, rare in zip(texts.values(), positions, rarities, strict=True)
-    )
+    labels = zip(texts.values(), positions, rarities, strict=True)
+    return tuple(ChartLabel(text=text, at="0%", across=format_percent(position), rare=rare) for text, position, rare in labels)
 
 
 def thin_out(positions: Iterable[int], *, narrow_gap: int, wide_gap: int) -> list[int]:

@@ -80,7 +80,6 @@ class LargestGroups(NamedTuple):
 
     @property
     def rest_deployments(self) -> int:
-        """How many deployments are in the others."""
         return sum(self.rest.values())
 
 

@@ -114,8 +114,6 @@ class _EndRow(NamedTuple):
 
 
 class _OfferRow(NamedTuple):
-    """A row in the table of a paid extension."""
-
     offer: str
     table: str
     row: Row

@@ -83,10 +83,10 @@ def find_named_product(text: str, catalogue: RuleCatalogue) -> NamedProduct:
     """Return the product, with its release if any, or the vendor that words name; raise `UsageError` with the nearest names."""
     issuers = {entry.pack.issuer for entry in catalogue.values()}
     parsed = parse_names(text)
-    # A mention has one meaning. An ambiguous name gives a question instead, and then all its meanings count.
+    # A mention has one meaning. Of an ambiguous name, all meanings count.
     meanings: list[Mapping[str, Value | Absence]] = [mention.fields for mention in parsed.mentions]
-    for question in parsed.ambiguities:
-        meanings += question.meanings
+    for ambiguity in parsed.ambiguities:
+        meanings += ambiguity.meanings
     # Of the facts that a release implies, only the product counts. The others would match the rules of other products.
     meanings.append({field: value for field, value in parsed.fields.items() if field in (WORKLOAD_PRODUCT, "nodes.hypervisor")})
     values = _values_by_field(meanings)

@@ -14,7 +14,7 @@ from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 from pathlib import Path
 from pickle import loads
-from typing import Any as Anything
+from typing import Any
 
 from supportable.facts import vocabulary
 from supportable.facts.dates import NO_DATE
@@ -52,7 +52,7 @@ def _save_compiled(entries: CacheEntries, name: str, compiled: Compiled, extra: 
     entries.save(name, (compiled.pack._replace(topic_rules=()), constants, _PYTHON, marshal.dumps(compiled.code), extra))
 
 
-def _load_compiled(entries: CacheEntries, name: str) -> tuple[Compiled, Anything] | None:
+def _load_compiled(entries: CacheEntries, name: str) -> tuple[Compiled, Any] | None:
     """Return an entry's compiled pack and its extra data, or `None`."""
     try:
         pack, constants, python, marshalled, extra = entries.load(name)
@@ -169,13 +169,13 @@ class Cache:
         cached = _load_compiled(entries, _prechecks_name(days, as_of, known)) if isinstance(days, PackCalendar) else None
         if cached is None:
             return None
-        questions, (heads, calendars) = cached
+        conditions, (prechecks, calendars) = cached
         # The reasons why clauses are set aside name the date, so they are written anew for it.
         for index, calendar in calendars.items():
             _, set_aside = calendar.in_force((), as_of, known)
-            head = heads[index]
-            heads[index] = head._replace(pack=head.pack._replace(set_aside=set_aside))
-        return PackPrechecks(tuple(heads), questions)
+            precheck = prechecks[index]
+            prechecks[index] = precheck._replace(pack=precheck.pack._replace(set_aside=set_aside))
+        return PackPrechecks(tuple(prechecks), conditions)
 
     def save_prechecks(self, folders: Sequence[Path], as_of: str, known: str) -> None:
         """Store the prechecks of packs for these dates."""
@@ -188,9 +188,9 @@ class Cache:
             if pack.set_aside:
                 calendar, _ = self._calendar(folders[index])
                 calendars[index] = calendar.keep_not_in_force(as_of, known)
-        heads, questions = build_prechecks(selected)
+        prechecks, conditions = build_prechecks(selected)
         entries.save("heads", days)
-        _save_compiled(entries, _prechecks_name(days, as_of, known), questions, (list(heads), calendars))
+        _save_compiled(entries, _prechecks_name(days, as_of, known), conditions, (list(prechecks), calendars))
 
     def entries(
         self, folders: Sequence[Path], built_from: Sequence[Path] = (), *, shipped_parts: tuple[str, ...] = _FOLDERS

@@ -43,13 +43,9 @@ def _read_revision(folder: Path, revision: str, text: str) -> list[tuple[str, by
     hint = f"use the pack's own revision, or a commit, tag or branch of the git repository that contains `{folder.name}`"
     if revision.startswith("-"):
         raise UsageError(f"`{revision}` is not a revision", hint=hint)
+    command = ["git", "-C", str(folder), "archive", "--format=tar", revision, "."]
     try:
-        process = subprocess.run(
-            ["git", "-C", str(folder), "archive", "--format=tar", revision, "."],
-            capture_output=True,
-            timeout=60,
-            check=False,
-        )
+        process = subprocess.run(command, capture_output=True, timeout=60, check=False)
     except (OSError, subprocess.TimeoutExpired):
         raise UsageError(f"`{text}` cannot be read: git did not respond", hint=hint) from None
     if process.returncode:

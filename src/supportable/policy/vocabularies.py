@@ -68,9 +68,8 @@ def _with_vocabulary(folders: Sequence[str]) -> list[str]:
 
 def _open_cache(folders: Sequence[str], also: object = None) -> CacheEntries:
     # The folder itself has `pack.yaml`, which names the issuer.
-    return CacheEntries(
-        cache_folder(os.environ), [*PARSER_FOLDERS, *folders, *(f"{folder}/vocabulary" for folder in folders)], (also, dates_stamp())
-    )
+    watched = [*PARSER_FOLDERS, *folders, *(f"{folder}/vocabulary" for folder in folders)]
+    return CacheEntries(cache_folder(os.environ), watched, (also, dates_stamp()))
 
 
 def load_vocabularies(extra: Sequence[Path | str]) -> None:

@@ -77,9 +77,7 @@ def _lay_over(earlier: ProductCycles | None, cycles: Sequence[Cycle], product: P
     if earlier is None:
         return ProductCycles(tuple(cycles), "", "")
     own_cycles = [cycle for cycle in cycles if cycle.is_from_table or not is_catch_all(cycle, cycles)]
-    kept_cycles = [
-        earlier_cycle for earlier_cycle in earlier.cycles if not any(_includes(cycle, earlier_cycle, product) for cycle in own_cycles)
-    ]
+    kept_cycles = [old for old in earlier.cycles if not any(_includes(own, old, product) for own in own_cycles)]
     return earlier._replace(cycles=(*own_cycles, *kept_cycles))
 
 

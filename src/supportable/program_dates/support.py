@@ -259,5 +259,4 @@ def _last_day_of(cycle: Cycle) -> str:
 
 
 def _comparable_day(end: str) -> str:
-    """Return an end as a day that can be compared."""
     return _NEVER if end in ("", ENDS_WITH_OS) else end

@@ -41,10 +41,5 @@ def document_keys_in(text: str) -> set[str]:
     """
     text = text.lower()
     quoted = {" ".join(words_of(title)) for title in re.findall(r'["“]([^"“”]+)["”]', text)}
-    return {
-        *_NUMBER.findall(text),
-        *_ADDRESS.findall(text),
-        *(name.strip(".") for name in _ID.findall(text)),
-        *quoted,
-        " ".join(words_of(text)),
-    }
+    ids = [name.strip(".") for name in _ID.findall(text)]
+    return {*_NUMBER.findall(text), *_ADDRESS.findall(text), *ids, *quoted, " ".join(words_of(text))}

@@ -97,14 +97,13 @@ class Index:
         from supportable.search.vectors import similarity
 
         query_vector = self._model.vector([text])
-        return {
-            number: similarity(query_vector, vector)
-            for number, vector in self._select_in("SELECT number, vector FROM rules WHERE number", numbers)
-        }
+        rows = self._select_in("SELECT number, vector FROM rules WHERE number", numbers)
+        return {number: similarity(query_vector, vector) for number, vector in rows}
 
     def entries(self, numbers: Iterable[int]) -> dict[int, IndexedRule]:
         """Return the entries of some rules, by their numbers."""
-        return {number: loads(entry) for number, entry in self._select_in("SELECT number, entry FROM rules WHERE number", numbers)}  # noqa: S301
+        rows = self._select_in("SELECT number, entry FROM rules WHERE number", numbers)
+        return {number: loads(entry) for number, entry in rows}  # noqa: S301
 
     def numbers(self, clauses: Iterable[str]) -> list[int]:
         """Return the numbers of the rules with these clause ids."""

@@ -147,8 +147,8 @@ def _find_named_values(parsed: ParsedText) -> tuple[dict[str, list[str]], list[s
     for mention in parsed.mentions:
         certain += [*mention.fields.items(), *mention.implied.items()]
     possible = list(certain)
-    for question in parsed.ambiguities:
-        for meaning in question.meanings:
+    for ambiguity in parsed.ambiguities:
+        for meaning in ambiguity.meanings:
             possible += meaning.items()
     named_values: dict[str, list[str]] = {}
     for field, value in dict.fromkeys(possible):
@@ -163,9 +163,9 @@ def _find_named_values(parsed: ParsedText) -> tuple[dict[str, list[str]], list[s
 def _written_names(prose: str, parsed: ParsedText) -> Iterator[_Name]:
     for mention in parsed.mentions:
         yield _Name(prose[mention.start : mention.end], mention.fields)
-    for question in parsed.ambiguities:
-        if question.meanings:
-            yield _Name(prose[question.start : question.end], question.meanings[0])
+    for ambiguity in parsed.ambiguities:
+        if ambiguity.meanings:
+            yield _Name(prose[ambiguity.start : ambiguity.end], ambiguity.meanings[0])
 
 
 def _words_of_full_names(parsed: ParsedText, named_values: dict[str, list[str]]) -> Iterator[tuple[str, str]]:

@@ -118,9 +118,8 @@ def complete_for_query(entry: IndexedRule, query: SearchQuery, question: PolicyQ
     known_rows = (row for row in entry.rows if row.dates.known_on(question.known))
     rows = [row.text for row in known_rows if _is_row_about(row.values, query.named_values)]
     last_rows = [f"and {len(rows) - ROWS_MAX} more rows"] if len(rows) > ROWS_MAX + 1 else rows[ROWS_MAX:]
-    return entry.rule._replace(
-        applies=fit.applies, notes=tuple(_list_notes(entry, fit, question.as_of)), rows=(*rows[:ROWS_MAX], *last_rows)
-    )
+    notes = tuple(_list_notes(entry, fit, question.as_of))
+    return entry.rule._replace(applies=fit.applies, notes=notes, rows=(*rows[:ROWS_MAX], *last_rows))
 
 
 def _score_keywords(index: Index, query: SearchQuery) -> dict[int, float]:

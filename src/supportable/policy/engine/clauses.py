@@ -210,10 +210,10 @@ class TopicGroup(NamedTuple):
 
 
 class TopicRule(NamedTuple):
-    """What a clause says about topics. It becomes a clause of its own where all of `uses` are stated.
+    """What a clause says about topics. It becomes a clause of its own where all its `required_topics` are stated.
 
     That clause shares citation, scope and dates with the clause that it is `part_of`, and does not apply beside one of `unless_uses`.
-    Without `requires` it allows the topics. `applies` tests each of `uses`, and then the rule's own condition.
+    Without `requires` it allows the topics. `applies` tests each required topic, and then the rule's own condition.
     """
 
     id: str
@@ -361,11 +361,8 @@ class PackCalendar(NamedTuple):
         in_force = tuple(name for name, reason in reasons if reason is None)
         reasons += [(clause, _explain_not_in_force(dates, as_of)) for clause, document, dates in self.clauses if document in in_force]
         if as_of == NO_DATE:
-            reasons += [
-                (clause, "uses a table with dates, but no date was given")
-                for clause, document in self.with_dated_tables
-                if document in in_force
-            ]
+            undatable = [clause for clause, document in self.with_dated_tables if document in in_force]
+            reasons += [(clause, "uses a table with dates, but no date was given") for clause in undatable]
         return in_force, tuple((name, reason) for name, reason in reasons if reason is not None)
 
     def keep_not_in_force(self, as_of: str, known: str) -> "PackCalendar":
@@ -375,13 +372,8 @@ class PackCalendar(NamedTuple):
         clauses = tuple((clause, document, dates) for clause, document, dates in self.clauses if clause in names)
         asking = tuple((clause, document) for clause, document in self.with_dated_tables if clause in names)
         names |= {document for _, document, _ in clauses} | {document for _, document in asking}
-        return PackCalendar(
-            documents=tuple(document for document in self.documents if document.id in names),
-            clauses=clauses,
-            as_of=(),
-            known=(),
-            with_dated_tables=asking,
-        )
+        documents = tuple(document for document in self.documents if document.id in names)
+        return PackCalendar(documents, clauses, as_of=(), known=(), with_dated_tables=asking)
 
     def period(self, as_of: str, known: str) -> tuple[int, int]:
         """Return the indexes of the periods that two dates fall in. The pack is constant within a period."""
@@ -410,9 +402,7 @@ def calendar_of(pack: Pack) -> PackCalendar:
     asking = tuple((clause.id, clause.citation.document) for clause in pack.clauses if not dated_tables.isdisjoint(matrices_read(clause)))
     if asking:
         as_of.add(NO_DATE)
-    return PackCalendar(
-        documents=pack.documents, clauses=clauses, as_of=tuple(sorted(as_of)), known=tuple(sorted(known)), with_dated_tables=asking
-    )
+    return PackCalendar(pack.documents, clauses, as_of=tuple(sorted(as_of)), known=tuple(sorted(known)), with_dated_tables=asking)
 
 
 def _with_shared_conditions(clause: Clause, interned: dict[conditions.Condition, conditions.Condition]) -> Clause:

@@ -144,9 +144,8 @@ def with_matrices(compiled: Compiled, matrices: tuple[Matrix, ...]) -> Compiled:
     if all(new is old for new, old in zip(matrices, compiled.pack.matrices, strict=True)):
         return compiled
     constants = compiled.constants | {f"m{index}": table for index, table in enumerate(matrices) if f"m{index}" in compiled.constants}
-    return compiled._replace(
-        pack=compiled.pack._replace(matrices=matrices), constants=constants, run=load_function(compiled.code, constants)
-    )
+    pack = compiled.pack._replace(matrices=matrices)
+    return compiled._replace(pack=pack, constants=constants, run=load_function(compiled.code, constants))
 
 
 @lru_cache(maxsize=256)

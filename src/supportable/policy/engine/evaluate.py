@@ -97,9 +97,8 @@ def evaluate_unlisted(listing: str, listed: Listing, neutral: Truth) -> Evaluati
     """Return the contribution of unlisted items: `neutral` if the list is complete, otherwise unknown."""
     if listed.complete:
         return Evaluation(neutral, (FactUsed(listing, None, Known(len(listed.items), listed.sources)),))
-    return Evaluation(
-        UNKNOWN, (FactUsed(listing, None, Unknown(f"the list of {listing} is not complete: {listed.reason}", listed.sources)),)
-    )
+    incomplete = Unknown(f"the list of {listing} is not complete: {listed.reason}", listed.sources)
+    return Evaluation(UNKNOWN, (FactUsed(listing, None, incomplete),))
 
 
 def _evaluate_same(name: str, deployment: Deployment) -> Evaluation:

@@ -5,8 +5,7 @@ never that one does.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from typing import Any as Anything
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from supportable.facts.conditions import All, Condition, InMatrix, conjuncts, walk
 from supportable.facts.deployment import Deployment
@@ -34,22 +33,20 @@ class PackPrechecks(NamedTuple):
     packs: tuple[Precheck, ...]
     conditions: Compiled
 
-    def find_skippable(self, values: Mapping[str, Anything], listings: Listings) -> list[bool]:
+    def find_skippable(self, values: Mapping[str, Any], listings: Listings) -> list[bool]:
         """Return for each pack whether it is certain that none of its clauses applies."""
         codes = self.conditions.run(values, listings).outcomes
-        return [
-            head.condition_range is not None and all(code == NOT_APPLICABLE for code in codes[slice(*head.condition_range)])
-            for head in self.packs
-        ]
+        ranges = (precheck.condition_range for precheck in self.packs)
+        return [span is not None and all(code == NOT_APPLICABLE for code in codes[slice(*span)]) for span in ranges]
 
     def make_placeholder(self, number: int, open_pack: Callable[[], Compiled]) -> Compiled:
         """Return a placeholder for a pack that is not loaded."""
-        head = self.packs[number]
-        skipped = SkippedPack(head.clause_count, head.documents, open_pack, head.read_on, self.find_skippable, number)
-        return self.conditions._replace(pack=head.pack, run=_no_outcomes, skipped=skipped)
+        precheck = self.packs[number]
+        skipped = SkippedPack(precheck.clause_count, precheck.documents, open_pack, precheck.read_on, self.find_skippable, number)
+        return self.conditions._replace(pack=precheck.pack, run=_no_outcomes, skipped=skipped)
 
 
-def facts_for_selection(deployment: Deployment) -> tuple[Mapping[str, Anything], Listings]:
+def facts_for_selection(deployment: Deployment) -> tuple[Mapping[str, Any], Listings]:
     """Return the facts that decide which packs may apply."""
     deployment = leave_application_open(deployment)
     return deployment.values, listings_of(deployment)
@@ -76,14 +73,14 @@ def last_read_day(pack: Pack) -> str:
     return max((max(document.retrieved, document.current_on) for document in pack.documents), default="")
 
 
-def _no_outcomes(_values: Mapping[str, Anything], _listings: Listings) -> Outcomes:
+def _no_outcomes(_values: Mapping[str, Any], _listings: Listings) -> Outcomes:
     return Outcomes(outcomes=[], applies=False, best=0, worst=0, worst_literal=0)
 
 
 def build_prechecks(packs: Sequence[Pack]) -> PackPrechecks:
     """Return the prechecks of packs."""
     clauses: list[Clause] = []
-    heads = []
+    prechecks = []
     for pack in packs:
         begin = len(clauses)
         clauses += _make_precheck_clauses(pack)
@@ -92,10 +89,10 @@ def build_prechecks(packs: Sequence[Pack]) -> PackPrechecks:
         documents = tuple(dict.fromkeys(clause.citation.document for clause in pack.clauses))
         may_be_skipped = len(clauses) > begin or not pack.clauses
         index_range = (begin, len(clauses)) if may_be_skipped else None
-        heads.append(Precheck(emptied, len(pack.clauses), documents, index_range, last_read_day(pack)))
+        prechecks.append(Precheck(emptied, len(pack.clauses), documents, index_range, last_read_day(pack)))
     empty = Pack(id="heads", issuer="", subject="", revision="", tiers=(), documents=(), clauses=())
     # Only the function is needed; its clauses would be most of what each run loads.
-    return PackPrechecks(tuple(heads), compile_pack(empty._replace(clauses=tuple(clauses)))._replace(pack=empty))
+    return PackPrechecks(tuple(prechecks), compile_pack(empty._replace(clauses=tuple(clauses)))._replace(pack=empty))
 
 
 def _make_precheck_clauses(pack: Pack) -> Iterator[Clause]:

@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import cached_property, lru_cache
-from typing import Any as Anything
+from typing import Any
 
 from supportable.facts.conditions import All, Always, Condition, Is, Not, Order, Present, holds, rewrite_condition
 from supportable.facts.deployment import Deployment
@@ -53,7 +53,7 @@ class StoredRules(Sequence[TopicRule]):
     def __iter__(self) -> Iterator[TopicRule]:
         return iter(self._rules)
 
-    def __getitem__(self, index: Anything) -> Anything:
+    def __getitem__(self, index: Any) -> Any:
         return self._rules[index]
 
     def __eq__(self, other: object) -> bool:

@@ -83,9 +83,8 @@ def _check_clause(clause: Clause, pack: Pack, examples: bool) -> Iterator[ErrorD
         requirements = [other.id for other in pack.clauses if other.kind == "requirement"]
         for lifted in clause.offer.lifts:
             if lifted not in requirements:
-                yield ErrorDetail(
-                    f"`offer` lifts `{lifted}`, which is not a requirement of this pack", place, _suggest(lifted, requirements)
-                )
+                hint = _suggest(lifted, requirements)
+                yield ErrorDetail(f"`offer` lifts `{lifted}`, which is not a requirement of this pack", place, hint)
     for condition in (clause.applies, clause.requires, clause.offer and clause.offer.bought):
         if condition is not None:
             yield from _check_condition(condition, listing=None, pack=pack, place=place)
@@ -138,9 +137,8 @@ def _check_component(clause: Clause) -> Iterator[ErrorDetail]:
         if not {"{", "}"}.isdisjoint(CLUSTER_SERVICE.fill(text)):
             yield ErrorDetail(f"the `{key}` of `{clause.id}` has an unknown placeholder", clause.place, "use {component} and {maker}")
     if clause.brief and not clause.components:
-        yield ErrorDetail(
-            f"`{clause.id}` has a `brief` but no `component`", clause.place, "list the kinds of component that it is shown for"
-        )
+        hint = "list the kinds of component that it is shown for"
+        yield ErrorDetail(f"`{clause.id}` has a `brief` but no `component`", clause.place, hint)
 
 
 def _is_impossible_example(clause: Clause, kind: str, pack: Pack) -> bool:

@@ -44,11 +44,11 @@ def dates_file(environment: Mapping[str, str]) -> Path | None:
     return None if folder is None else folder.parent / f"{folder.name}.dates.json"
 
 
-def serialise_updates(replacements: Iterable[DateUpdate]) -> str:
+def serialise_updates(updates: Iterable[DateUpdate]) -> str:
     """Return the text of the file."""
     import json
 
-    entries = [list(replacement) for replacement in replacements]
+    entries = [list(update) for update in updates]
     return json.dumps([_FORMAT, fingerprint(entries), entries])
 
 
@@ -75,49 +75,49 @@ def installed_dates() -> tuple[DateUpdate, ...]:
     return read_replacements(dates_file(os.environ))
 
 
-def apply_corrections(replacements: Iterable[DateUpdate]) -> tuple[DateUpdate, ...]:
-    """Return the replacements as if they had been installed after the corrections to the built-in packs."""
-    return tuple(map(_correct, replacements))
+def apply_corrections(updates: Iterable[DateUpdate]) -> tuple[DateUpdate, ...]:
+    """Return the updates as if they had been installed after the corrections to the built-in packs."""
+    return tuple(map(_correct, updates))
 
 
-def _correct(replacement: DateUpdate) -> DateUpdate:
-    name = replacement.file
+def _correct(update: DateUpdate) -> DateUpdate:
+    name = update.file
     try:
         shipped = (SHIPPED / name).read_bytes()
     except OSError:
-        return replacement  # It belongs to a pack that is not built in.
+        return update  # It belongs to a pack that is not built in.
     current = fingerprint(shipped)
-    if current == replacement.made_from:
-        return replacement
+    if current == update.made_from:
+        return update
     # Imported lazily for fast startup: it needs YAML.
     from supportable.policy.folders.date_overrides import copy_corrections, is_correction
 
-    if not is_correction(name, before=replacement.made_from, after=current):
-        return replacement
-    text = copy_corrections(shipped.decode(), replacement.texts[name])
-    return DateUpdate(name, current, {**replacement.texts, name: text})
+    if not is_correction(name, before=update.made_from, after=current):
+        return update
+    text = copy_corrections(shipped.decode(), update.texts[name])
+    return DateUpdate(name, current, {**update.texts, name: text})
 
 
 @cache
 def _replacements_in_use() -> tuple[DateUpdate, ...]:
-    """Return the replacements with and without corrections, because an updated pack may still have the uncorrected file."""
+    """Return the updates with and without corrections, because an updated pack may still have the uncorrected file."""
     return (*installed_dates(), *apply_corrections(installed_dates()))
 
 
 def dates_stamp() -> str:
     """Return a fingerprint of the installed dates, for the cache."""
-    return fingerprint([list(replacement) for replacement in installed_dates()])
+    return fingerprint([list(update) for update in installed_dates()])
 
 
 def files_in_use(folder: Path, parts: Sequence[str] = PACK_PARTS) -> FileContents:
     """Return all files of a pack, or those of its vocabulary, with the installed dates."""
     files = dict(read_files(folder, parts))
-    for replacement in _replacements_in_use():
-        if replacement.fits(files):
-            files |= {name: text.encode() for name, text in replacement.texts.items() if parts == PACK_PARTS or is_vocabulary(name)}
+    for update in _replacements_in_use():
+        if update.fits(files):
+            files |= {name: text.encode() for name, text in update.texts.items() if parts == PACK_PARTS or is_vocabulary(name)}
     return list(files.items())
 
 
 def has_installed_dates(files: FileContents) -> bool:
     """Return whether a result of `files_in_use` has installed dates."""
-    return any((replacement.file, replacement.texts[replacement.file].encode()) in files for replacement in _replacements_in_use())
+    return any((update.file, update.texts[update.file].encode()) in files for update in _replacements_in_use())

@@ -13,7 +13,7 @@ from supportable.program_dates.table import shipped_table
 
 def read_renewed_programs(installed: Iterable[DateUpdate]) -> dict[str, ProductCycles]:
     """Return the life cycles, by product, that take the place of the shipped ones."""
-    text = next((replacement.texts[PROGRAMS] for replacement in installed if replacement.file == PROGRAMS), "")
+    text = next((update.texts[PROGRAMS] for update in installed if update.file == PROGRAMS), "")
     if not text:
         return {}
     return cached("renewed-programs", ("program_dates",), fingerprint(text), lambda: _renew_shipped(text))

@@ -48,9 +48,8 @@ def _parse_method(entry: YamlMapping, platforms: Mapping[str, Condition], proble
     check_keys(entry, _METHOD, problems)
     when, platform = parse_scope(entry, "when", problems), optional_text(entry, "platform")
     if platform and platform not in platforms:
-        problems.add(
-            f"unknown platform `{platform}`", place_of(entry, "platform"), typo_hint(platform, platforms, f"one of {', '.join(platforms)}")
-        )
+        hint = typo_hint(platform, platforms, f"one of {', '.join(platforms)}")
+        problems.add(f"unknown platform `{platform}`", place_of(entry, "platform"), hint)
     return CollectionMethod(
         how=text_or_empty(entry, "how"),
         when=All((platforms.get(platform or "", ALWAYS), when)),

@@ -56,9 +56,8 @@ def _parse_pair(key: YamlScalar, node: YamlNode, problems: Problems) -> Conditio
         return parse(node, problems)
     if key.text in FIELDS:
         return parse_field_test(key.text, node, problems)
-    problems.add(
-        f"unknown field `{key.text}`", key.place, typo_hint(key.text, [*FIELDS, *_FORMS], "All fields: `supportable facts --fields`")
-    )
+    hint = typo_hint(key.text, [*FIELDS, *_FORMS], "All fields: `supportable facts --fields`")
+    problems.add(f"unknown field `{key.text}`", key.place, hint)
     return NEVER
 
 
@@ -85,11 +84,8 @@ def parse_field_test(field: str, node: YamlNode, problems: Problems) -> Conditio
         elif key.text == "present" and isinstance(value, YamlScalar) and value.text in ("true", "false"):
             parts.append(Present(field) if value.text == "true" else Not(Present(field)))
         else:
-            problems.add(
-                f"unknown operator `{key.text}`",
-                key.place,
-                typo_hint(key.text, _OPERATOR_WORDS, f"operators: {', '.join(_OPERATOR_WORDS)}"),
-            )
+            hint = typo_hint(key.text, _OPERATOR_WORDS, f"operators: {', '.join(_OPERATOR_WORDS)}")
+            problems.add(f"unknown operator `{key.text}`", key.place, hint)
     return _join(All, parts)
 
 
@@ -112,9 +108,8 @@ def _parse_families(field: str, node: YamlNode, problems: Problems) -> Condition
         if FIELDS[field].family(text):
             parts.append(Order(field, "at_least", FIELDS[field].family(text)[0]))
         else:
-            problems.add(
-                f"`{text}` is not a family of `{field}`", name.place, typo_hint(text, known, f"families: {', '.join(known) or 'none'}")
-            )
+            hint = typo_hint(text, known, f"families: {', '.join(known) or 'none'}")
+            problems.add(f"`{text}` is not a family of `{field}`", name.place, hint)
     return _join(Any, parts)
 
 
@@ -154,9 +149,8 @@ def _parse_values(field: str, nodes: list[YamlNode], problems: Problems) -> tupl
         try:
             values.append(FIELDS[field].parse(node.text))
         except ValueError as error:
-            hint = typo_hint(
-                node.text, FIELDS[field].values, f"values of `{field}`: {', '.join(FIELDS[field].values) or FIELDS[field].kind}"
-            )
+            choices = FIELDS[field].values
+            hint = typo_hint(node.text, choices, f"values of `{field}`: {', '.join(choices) or FIELDS[field].kind}")
             problems.add(str(error), node.place, hint)
     return tuple(values)
 

@@ -48,9 +48,8 @@ def parse_default(entry: YamlMapping, problems: Problems) -> Default:
         problems.add("`if_so` needs a `question`", place_of(entry, "if_so"), "write the question that checks the assumption")
     fields_to_ask = texts_of(entry, "ask_for", problems)
     if entry.get("builds") is not None and not fields_to_ask:
-        problems.add(
-            "`builds` needs `ask_for`", place_of(entry, "builds"), "list the update fields that must not be assumed when a build is known"
-        )
+        hint = "list the update fields that must not be assumed when a build is known"
+        problems.add("`builds` needs `ask_for`", place_of(entry, "builds"), hint)
     return Default(
         says=text_of(entry, "says", problems),
         values={} if fields_to_ask and entry.get("assume") is None else dict(_parse_assumed_values(entry, problems)),

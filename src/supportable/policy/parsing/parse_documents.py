@@ -105,9 +105,8 @@ def parse_effective(entry: YamlMapping, problems: Problems) -> ValidityPeriod:
     if period is None:
         return UNDATED
     if not isinstance(period, YamlMapping):
-        problems.add(
-            "`effective` must be a mapping", period.place, "write `effective: {from: 2026-01-01, until: 2026-12-31}`, or one of them"
-        )
+        hint = "write `effective: {from: 2026-01-01, until: 2026-12-31}`, or one of them"
+        problems.add("`effective` must be a mapping", period.place, hint)
         return UNDATED
     check_keys(period, PERIOD, problems)
     return parse_dates(period, problems)

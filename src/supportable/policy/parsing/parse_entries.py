@@ -57,9 +57,8 @@ def value_of(field: str, node: YamlNode, problems: Problems) -> Value | Absence:
         return FIELDS[field].parse(node.text)
     except ValueError as error:
         values = FIELDS[field].values
-        problems.add(
-            str(error), node.place, typo_hint(node.text, values, f"values of `{field}`: {', '.join(values) or FIELDS[field].kind}")
-        )
+        hint = typo_hint(node.text, values, f"values of `{field}`: {', '.join(values) or FIELDS[field].kind}")
+        problems.add(str(error), node.place, hint)
         return ABSENT
 
 

@@ -116,18 +116,16 @@ def parse_field(key: YamlScalar, entry: YamlMapping, problems: Problems) -> Fiel
 def _parse_value_ids(table: YamlMapping, key: str, problems: Problems) -> tuple[str, ...]:
     if key != "values":
         return tuple(check_identifier(text, table, key, problems) for text in texts_of(table, key, problems))
-    return tuple(
-        check_identifier(text_of(value, "id", problems), value, "id", problems) for value in entries_of(table, key, "id", problems)
-    )
+    values = entries_of(table, key, "id", problems)
+    return tuple(check_identifier(text_of(value, "id", problems), value, "id", problems) for value in values)
 
 
 def check_other_fields(field: Field, entry: YamlMapping, problems: Problems) -> None:
     """Report an invalid `like`, `from` or `or_else`. Call this once the catalogue has the values of all packs."""
     for other in field.or_else:
         if other not in FIELDS:
-            problems.add(
-                f"unknown field `{other}`", place_of(entry, "or_else"), typo_hint(other, FIELDS, "`or_else` lists fields or topics")
-            )
+            hint = typo_hint(other, FIELDS, "`or_else` lists fields or topics")
+            problems.add(f"unknown field `{other}`", place_of(entry, "or_else"), hint)
     like = FIELDS.get(field.like)
     has_own_values = like is not None and like.kind == "name" and not like.like
     if field.like and not has_own_values:
@@ -164,9 +162,8 @@ def parse_topic(key: YamlScalar, entry: YamlMapping, problems: Problems) -> Fiel
     kind = one_of(optional_text(entry, "kind") or "boolean", TOPIC_KINDS, entry, "kind", problems)
     like = text_or_empty(entry, "like")
     if like and like not in FIELDS:
-        problems.add(
-            f"unknown field `{like}`", place_of(entry, "like"), typo_hint(like, FIELDS, "specify the field whose values the topic takes")
-        )
+        hint = typo_hint(like, FIELDS, "specify the field whose values the topic takes")
+        problems.add(f"unknown field `{like}`", place_of(entry, "like"), hint)
     name, question = text_of(entry, "name", problems), text_or_empty(entry, "question")
     formerly = tuple(texts_of(entry, "formerly", problems))
     topic = Field(TOPIC_PREFIX + key.text, kind, name, ASK, like=like if like in FIELDS else "", question=question, formerly=formerly)
@@ -176,10 +173,7 @@ def parse_topic(key: YamlScalar, entry: YamlMapping, problems: Problems) -> Fiel
 def _parse_runs_on(entry: YamlMapping, problems: Problems) -> str:
     machine = text_or_empty(entry, "runs_on")
     if machine and text_or_empty(entry, "like") not in (WORKLOAD_RELEASE, OS_RELEASE):
-        problems.add(
-            "only a release can run on another machine",
-            place_of(entry, "runs_on"),
-            f"add `like: {WORKLOAD_RELEASE}` or `like: {OS_RELEASE}`",
-        )
+        hint = f"add `like: {WORKLOAD_RELEASE}` or `like: {OS_RELEASE}`"
+        problems.add("only a release can run on another machine", place_of(entry, "runs_on"), hint)
         return ""
     return machine

@@ -20,34 +20,31 @@ from supportable.policy.parsing import parse_values, shapes
 from supportable.policy.parsing.parse_conditions import IF_EMPTY
 from supportable.policy.parsing.parse_entries import number_of
 from supportable.policy.parsing.parse_release_dates import ROWS_FROM, parse_cell, parse_rows_from
+from supportable.policy.parsing.shapes import NUMBER, TEXT, Keys, required
 from supportable.policy.tables.release_dates import DatedRelease
 
 AFTER_UNTIL = ("rules-out", "lapses")
 _DATE_KEYS = ("from", "until", "published", "withdrawn")
 
-ROW: shapes.Keys = {
-    "id": shapes.required(shapes.TEXT),
+ROW: Keys = {
+    "id": required(TEXT),
     "sentences": shapes.ANY_TEXTS,
     "listed": shapes.Shape({"enum": [True, False, "true", "false"]}),
     **dict.fromkeys(_DATE_KEYS, shapes.DAY),
 }
 """The keys of a row besides its cells."""
 
-_MONTHLY: shapes.Keys = {
-    "first": shapes.required(shapes.NUMBER),
-    "last": shapes.required(shapes.NUMBER),
-    "months": shapes.required(shapes.NUMBER),
-}
+_MONTHLY: Keys = {"first": required(NUMBER), "last": required(NUMBER), "months": required(NUMBER)}
 _MONTHS_MAX = 600
 
-MATRIX: shapes.Keys = {
-    "matrix": shapes.required(shapes.TEXT),
-    "document": shapes.required(shapes.TEXT),
-    "section": shapes.required(shapes.TEXT),
-    "words": shapes.required(shapes.TEXT),
+MATRIX: Keys = {
+    "matrix": required(TEXT),
+    "document": required(TEXT),
+    "section": required(TEXT),
+    "words": required(TEXT),
     "life_cycle": shapes.described(shapes.FLAG, "whether its rows give the end-of-support dates of releases"),
-    "unlisted": shapes.required(shapes.choice(IF_EMPTY)),
-    "unlisted_why": shapes.required(shapes.TEXT),
+    "unlisted": required(shapes.choice(IF_EMPTY)),
+    "unlisted_why": required(TEXT),
     "after_until": shapes.choice(sorted(AFTER_UNTIL)),
     "columns": shapes.TEXTS,
     "rows_from": shapes.mapping(ROWS_FROM),
@@ -87,9 +84,8 @@ def parse_matrices(files: Iterable[YamlNode], releases: Sequence[DatedRelease], 
             rows.append(row)
             sentences.extend((document, digest, f"{name}#{row.id}") for digest in hashes)
         matrices.append(Matrix(id=name, columns=tuple(columns), rows=tuple(rows), unlisted=IF_EMPTY.get(unlisted, UNKNOWN), lapses=lapses))
-        citations.append(
-            (name, Citation(document, parse_values.text_of(file, "section", problems), parse_values.text_of(file, "words", problems)))
-        )
+        section, words = parse_values.text_of(file, "section", problems), parse_values.text_of(file, "words", problems)
+        citations.append((name, Citation(document, section, words)))
         if file.get("life_cycle") is not None:
             life_cycles[name] = parse_values.flag_of(file, "life_cycle", problems)
     return ParsedMatrices(tuple(matrices), tuple(citations), tuple(sentences), life_cycles)

@@ -71,9 +71,8 @@ def parse_rule_condition(rule: str, node: YamlNode, problems: Problems) -> Condi
     """Return a condition of a compatibility rule."""
     condition = parse_condition(node, problems)
     if any(isinstance(part, InMatrix) for part in walk(condition)):
-        problems.add(
-            f"the rule `{rule}` refers to a table, but such a rule has no tables", node.place, "list the compatible values instead"
-        )
+        hint = "list the compatible values instead"
+        problems.add(f"the rule `{rule}` refers to a table, but such a rule has no tables", node.place, hint)
     return condition
 
 

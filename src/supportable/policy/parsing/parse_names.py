@@ -203,9 +203,8 @@ def _parse_family(field: str, entry: YamlMapping, problems: Problems) -> ValueEn
     else:
         is_named = all(release.get("name") or release.get("with") for release in releases)
     if not releases or not is_named:
-        problems.add(
-            f"a family needs `releases`, and {RELEASE} in its name", entry.place, 'write `name: "Acme {release}", releases: ["7"]`'
-        )
+        hint = 'write `name: "Acme {release}", releases: ["7"]`'
+        problems.add(f"a family needs `releases`, and {RELEASE} in its name", entry.place, hint)
     series = _parse_series(field, family, prefix, entry, problems) if name_patterns else None
     for key in _SERIES_KEYS:
         if series is None and entry.get(key) is not None:
@@ -235,11 +234,8 @@ def _parse_series(field: str, family: str, prefix: str, entry: YamlMapping, prob
         if target and target in FIELDS and FIELDS[target].kind == kind:
             implies.append((target, mark))
         elif target:
-            problems.add(
-                f"`{target}` is not a field of the kind `{kind}`",
-                place_of(entry, key),
-                typo_hint(target, FIELDS, "use a field of that kind"),
-            )
+            hint = typo_hint(target, FIELDS, "use a field of that kind")
+            problems.add(f"`{target}` is not a field of the kind `{kind}`", place_of(entry, key), hint)
     return name._replace(
         short=name.short.replace(RELEASE, SERIES),
         full=name.full.replace(RELEASE, SERIES),

@@ -245,9 +245,8 @@ class _PhraseReader:
         try:
             return FIELDS[field].parse(text)
         except ValueError as error:
-            self.problems.add(
-                str(error), node.place, typo_hint(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}")
-            )
+            hint = typo_hint(text, FIELDS[field].values, f"`{field}` is of the kind {FIELDS[field].kind}")
+            self.problems.add(str(error), node.place, hint)
             return text
 
     def _parse_formula(self, text: str, node: YamlNode) -> Formula:

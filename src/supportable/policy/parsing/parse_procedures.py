@@ -200,21 +200,19 @@ def parse_numbered_releases(file: YamlMapping, problems: Problems) -> list[Numbe
         field, name = field_of(entry, problems), text_of(entry, "name", problems)
         text_of(entry, "source", problems)  # It is required, but not stored.
         if field and FIELDS[field].kind not in ("version", "integer"):
-            problems.add(
-                f"`{field}` is neither a version nor an integer field", place_of(entry, "field"), "list named releases under `values`"
-            )
+            hint = "list named releases under `values`"
+            problems.add(f"`{field}` is neither a version nor an integer field", place_of(entry, "field"), hint)
         elif field:
             releases = (_parse_release(row, field, name, problems) for row in table_entries(entry, "releases", _RELEASE, problems))
-            numbered.append(
-                NumberedReleases(
-                    field=field,
-                    when=parse_scope(entry, "when", problems),
-                    name=name,
-                    releases=tuple(filter(None, releases)),
-                    hosts=flag_of(entry, "hosts", problems),
-                    work=text_or_empty(entry, "work"),
-                )
+            group = NumberedReleases(
+                field=field,
+                when=parse_scope(entry, "when", problems),
+                name=name,
+                releases=tuple(filter(None, releases)),
+                hosts=flag_of(entry, "hosts", problems),
+                work=text_or_empty(entry, "work"),
             )
+            numbered.append(group)
     return numbered
 
 

@@ -45,9 +45,8 @@ def parse_programs(file: YamlMapping, problems: Problems) -> list[OwnDates]:
 
 def _parse_program(entry: YamlMapping, problems: Problems) -> OwnDates:
     names, ordinary_names, vendor_words, packages = (tuple(texts_of(entry, key, problems)) for key in _NAME_LISTS)
-    product = ProgramProduct(
-        text_of(entry, "id", problems), text_of(entry, "title", problems), OWN_VENDOR, names, ordinary_names, vendor_words
-    )
+    identifier, title = text_of(entry, "id", problems), text_of(entry, "title", problems)
+    product = ProgramProduct(identifier, title, OWN_VENDOR, names, ordinary_names, vendor_words)
     product = product._replace(packages=packages, is_appliance=flag_of(entry, "appliance", problems))
     source = OwnFile(text_of(entry, "file", problems), _parse_day(entry, "as_of", problems))
     cycles_entry = mapping_of(entry, "cycles", problems)

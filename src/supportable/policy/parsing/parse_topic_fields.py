@@ -54,9 +54,8 @@ def parse_rules_of_topics(file: YamlMapping) -> Iterator[DerivationRule]:
 
 
 def _list_topics(file: YamlMapping) -> Iterator[tuple[str, YamlMapping]]:
-    return (
-        (TOPIC_PREFIX + name.text, entry) for name, entry in mappings_of(file, "topics", Problems()) if TOPIC_PREFIX + name.text in TOPICS
-    )
+    topics = ((TOPIC_PREFIX + name.text, entry) for name, entry in mappings_of(file, "topics", Problems()))
+    return ((topic, entry) for topic, entry in topics if topic in TOPICS)
 
 
 def _parse_definition(topic: str, entry: YamlMapping, problems: Problems) -> TopicDefinition:

@@ -247,9 +247,8 @@ def _read_vocabulary_files(files: FileContents, problems: Problems) -> _Vocabula
     issuer = ""
     tables = []
     for name, data in files:
-        if name.partition("/")[2] == "pack.yaml" and isinstance(
-            head := parse_yaml_tree(decode_pack_file(name, data), name)[0], YamlMapping
-        ):
+        head = parse_yaml_tree(decode_pack_file(name, data), name)[0] if name.partition("/")[2] == "pack.yaml" else None
+        if isinstance(head, YamlMapping):
             pack = optional_text(head, "pack") or pack
             issuer = text_or_empty(head, "issuer")
         elif is_vocabulary(name):

@@ -81,9 +81,8 @@ def dated_releases() -> tuple[DatedRelease, ...]:
     seen: set[str] = set()
     for releases in release_date_tables():
         documents = {document for release in releases for document in release.documents}
-        replaced = {
-            document for document in documents & seen if _have_same_release(_dated_by(document, releases), _dated_by(document, dated))
-        }
+        repeated = documents & seen
+        replaced = {document for document in repeated if _have_same_release(_dated_by(document, releases), _dated_by(document, dated))}
         if replaced:
             dated = [release for release in dated if replaced.isdisjoint(release.documents)]
         dated += releases
