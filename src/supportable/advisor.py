@@ -105,9 +105,8 @@ class Advice(NamedTuple):
         """Return a deployment file (YAML) of what is known, with the questions that are left as comments; `file` is its name."""
         file = arguments.as_path("file", file)
         with use_only(self.judgement.vocabularies):
-            return write_starter_file(
-                self.judgement.deployment, questions_for_file(self.judgement), file, partial=True, conditions=self.answer.assumed
-            )
+            questions = questions_for_file(self.judgement)
+            return write_starter_file(self.judgement.deployment, questions, file, partial=True, conditions=self.answer.assumed)
 
     def __repr__(self) -> str:
         return f"<Advice {self.answer.status}: {self.answer.headline!r}>"
@@ -251,9 +250,8 @@ class Advisor:
     def rule(self, rule_id: str, *, product: str = "", as_of: str | date | None = None, known: str | date | None = None) -> RuleDetails:
         """Return a rule with its source and conditions; with a `product`, only the rows of its tables about that."""
         with self.scope():
-            return rule_details(
-                arguments.as_text("rule_id", rule_id), self._catalogue(), self.question(as_of, known), self._product(product)
-            )
+            rule_id = arguments.as_text("rule_id", rule_id)
+            return rule_details(rule_id, self._catalogue(), self.question(as_of, known), self._product(product))
 
     def fields(self, words: str, *, product: str = "", limit: int = 10) -> tuple[FoundField, ...]:
         """Return the fields and topics that can express something, best first; those that the rules for a `product` read rank higher."""
@@ -302,9 +300,8 @@ class Advisor:
         """Return this advisor's packs and dates in the form that plans and cases take."""
         today = time.strftime("%Y-%m-%d")
         now = "" if as_of else time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
-        return self._question._replace(
-            as_of=arguments.as_day("as_of", as_of, today), known=arguments.as_day("known", known, today), now=now
-        )
+        as_of, known = arguments.as_day("as_of", as_of, today), arguments.as_day("known", known, today)
+        return self._question._replace(as_of=as_of, known=known, now=now)
 
     def packs(self, question: PolicyQuery) -> list[Compiled]:
         """Return the compiled packs for the dates of a `question`. They are shared and must not be modified."""

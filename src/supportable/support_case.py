@@ -135,9 +135,8 @@ class Case:
 
     def reply(self, party: str, answer: str, text: str = "", *, at: Time = None) -> CaseEntry:
         """Record the other vendor's reply: accepted, rejected, or that it needs information."""
-        return self._add(
-            RecordReply(_as_word("party", party), _as_word("answer", answer), _as_time(at), text=as_optional_text("text", text))
-        )
+        party, answer = _as_word("party", party), _as_word("answer", answer)
+        return self._add(RecordReply(party, answer, _as_time(at), text=as_optional_text("text", text)))
 
     def close(self, end: str, text: str = "", *, at: Time = None) -> CaseEntry:
         """Close the case as resolved, referred, withdrawn or unresolved."""
@@ -175,9 +174,8 @@ class Case:
 
     def _add(self, command: CaseCommand, contents: dict[str, bytes] | None = None) -> CaseEntry:
         with self._load() as (store, case):
-            return _describe_last_entry(
-                casework.record_entry(store, case, command, now_in_utc(), contents, EntryDetails(find_author(None)))
-            )
+            with_entry = casework.record_entry(store, case, command, now_in_utc(), contents, EntryDetails(find_author(None)))
+            return _describe_last_entry(with_entry)
 
     @contextmanager
     def _load(self) -> Iterator[tuple[CaseStore, CaseFile]]:

@@ -80,11 +80,8 @@ class RuleEvaluation:
         for kind, evaluated, assumed in zip(self.normalised.kinds, self.evaluated.of_kinds, self.assumed.of_kinds, strict=True):
             excluded_fields = not_assumed.union(self.context.known.values, *(assumption.fields for assumption in assumptions))
             kind_assumptions = collect_assumptions(kind.context, evaluated, assumed.outcome_with_defaults, doubted_fields)
-            assumptions += [
-                assumption
-                for assumption in kind_assumptions
-                if excluded_fields.isdisjoint(assumption.fields) and assumption not in assumptions
-            ]
+            new = [assumption for assumption in kind_assumptions if assumption not in assumptions]
+            assumptions += [assumption for assumption in new if excluded_fields.isdisjoint(assumption.fields)]
         return tuple(assumptions)
 
     @cached_property

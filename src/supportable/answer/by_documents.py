@@ -47,14 +47,9 @@ def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_ass
     missing_fields = dict.fromkeys(read.field for _, missing in with_defaults.undecided() for read in missing)
     questions = tuple(open_question(question_of(field), (field,), context.known) for field in missing_fields)
     typed_words = sort_typed_words(full_assessment.stated)
+    lacks_facts = bool(questions or typed_words.not_understood or full_assessment.evaluated.missing_evidence or full_assessment.doubts)
     result = PartialResult(
-        status=_choose_status(
-            problems,
-            with_defaults,
-            lacks_facts=bool(
-                questions or typed_words.not_understood or full_assessment.evaluated.missing_evidence or full_assessment.doubts
-            ),
-        ),
+        status=_choose_status(problems, with_defaults, lacks_facts=lacks_facts),
         objection=find_objection(problems, failed),
         table=find_table(with_defaults.outcomes, assumed, context.known),
         assumed=assumed,
@@ -82,9 +77,8 @@ def answer_by_documents(judgement: Judgement, documents: Sequence[str], full_ass
         about=POINT,
     )
     headline = describe_documents_result(result, list(cited_documents.values()))
-    return put_into_words(
-        decision, ReplyFrame(headline, notes=(*describe_losses(decision), *describe_doubts(decision), describe_ends(ends)))
-    )
+    notes = (*describe_losses(decision), *describe_doubts(decision), describe_ends(ends))
+    return put_into_words(decision, ReplyFrame(headline, notes=notes))
 
 
 def _choose_status(problems: Sequence[Problem], with_defaults: WithDefaults, *, lacks_facts: bool) -> Status:

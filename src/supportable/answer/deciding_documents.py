@@ -47,9 +47,8 @@ def find_table(rules: Sequence[ClauseOutcome], assumed: Sequence[Assumption], kn
         if rule.can_lower_status and rule.clause.citation.document == table.clause.citation.document:
             document_fields |= rule.required
     table_assumptions = [assumption for assumption in assumed if table.required.intersection(assumption.fields)]
-    document_assumptions = [
-        assumption for assumption in assumed if assumption.condition and document_fields.intersection(assumption.fields)
-    ]
+    with_condition = [assumption for assumption in assumed if assumption.condition]
+    document_assumptions = [assumption for assumption in with_condition if document_fields.intersection(assumption.fields)]
     conditions = list(dict.fromkeys((*table_assumptions, *document_assumptions)))
     # A table for one cluster service says nothing while the cluster's is unknown.
     pairs = pairs_of(table.clause, table.pack) if CLUSTER_SOFTWARE in known.values else []

@@ -129,12 +129,10 @@ class Decision(NamedTuple):
 
     @property
     def depends_on_purchase(self) -> bool:
-        """Whether the status is open because nobody said whether extended support was bought."""
         return depends_on_purchase(self.status, self.problems)
 
     @property
     def needs_action(self) -> bool:
-        """Whether support is lost or limited, or has ended unless an extension was bought."""
         return needs_action(self.status, self.problems)
 
     @property

@@ -98,9 +98,8 @@ def _find_details(assessment: RuleEvaluation, judgement: Judgement, decision: De
     evaluated, review = assessment.evaluated, assessment.assumed.outcome_with_defaults
     # The files that a machine produced.
     collected = {file for file, readers in judgement.read if readers not in ("deployment-file", "waiver-file")}
-    details = Details(
-        update_level=find_update_level(known, judgement.as_of), from_evidence=bool(collected), installed=_count_installed(assessment)
-    )
+    installed = _count_installed(assessment)
+    details = Details(update_level=find_update_level(known, judgement.as_of), from_evidence=bool(collected), installed=installed)
     if evaluated.runs_unknown_system and not evaluated.certain:
         return details._replace(found=describe_products(known, assessment.stated))
     if review is None:
@@ -111,14 +110,13 @@ def _find_details(assessment: RuleEvaluation, judgement: Judgement, decision: De
         # Imported lazily for fast startup: rules cover most systems.
         from supportable.answer.notes.missing_documents import cite_silent_documents, find_missing_documents
 
-        missing = find_missing_documents(
-            context.looked_for, known, fields=completeness.gap_fields, silent=completeness.inconclusive_clauses
-        )
-        details = details._replace(inconclusive_clauses=cite_silent_documents(completeness.inconclusive_clauses), looked_for=missing)
+        silent = completeness.inconclusive_clauses
+        missing = find_missing_documents(context.looked_for, known, fields=completeness.gap_fields, silent=silent)
+        details = details._replace(inconclusive_clauses=cite_silent_documents(silent), looked_for=missing)
     fatal_rules = [failure.outcome for failure in evaluated.certain if failure.level is Level.UNSUPPORTED]
     unjudged = _list_unjudged_fields(assessment, decision, with_defaults.outcomes)
     if status in (SUPPORTED, OPEN, NOT_COVERED):
-        # These statuses may hide a fault. A trap is an assumption about one of the things that most often end support.
+        # These statuses may hide a fault. A pitfall is a common mistake that ends support.
         in_doubt = [doubt.record.field for doubt in assessment.doubts]
         details = details._replace(pitfalls=find_pitfalls(known, with_defaults.deployment, assessment.assumptions, in_doubt))
     return details._replace(

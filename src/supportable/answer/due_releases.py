@@ -248,9 +248,8 @@ def _finish_upgrade(
     if not reached_targets:
         return None
     are_guests = step.on_hosts and any(node.get(VIRTUAL) for node in due.nodes)
-    return step._replace(
-        targets=reached_targets, behind=() if assessment.stated.from_question else catch_up.behind, may_be_replaced=not are_guests
-    )
+    behind = () if assessment.stated.from_question else catch_up.behind
+    return step._replace(targets=reached_targets, behind=behind, may_be_replaced=not are_guests)
 
 
 def _list_failed_rules(due: _DueRelease, assessment: RuleEvaluation) -> tuple[str, ...]:
@@ -286,9 +285,8 @@ def _find_ending(assessment: RuleEvaluation, as_of: str) -> Iterator[_DueRelease
             continue
         affected = known if end.nodes is None else only_nodes(known, end.nodes)
         if nodes := oldest_first(affected.node_views(), end.field):
-            yield _DueRelease(
-                end.field, end.product, end.day, ended=False, nodes=nodes, rule=end.rule, is_extended=end.kind is EndKind.OFFER
-            )
+            is_extended = end.kind is EndKind.OFFER
+            yield _DueRelease(end.field, end.product, end.day, ended=False, nodes=nodes, rule=end.rule, is_extended=is_extended)
 
 
 def _context_after(before: RuleContext, waivers: Sequence[WaiverStatus], cache: SharedCache, deployment: Deployment) -> RuleContext:

@@ -1,10 +1,9 @@
-"""Adds to a decision what the evidence holds besides its facts: mentions and outsiders.
+"""Adds to a decision what the evidence holds besides its facts: mentions, and servers that are no members.
 
 A mention is a release that a line in words names, such as "We run Ubuntu 18.04." above the output of a command. It becomes a
 question, never a fact. Only a mention that would be a problem changes the status, from "supported" to "open".
 
-An outsider is a server outside the cluster, such as an Exchange 2013 server that is no member of the DAG. It is named if its
-support has ended.
+A server outside the cluster, such as an Exchange 2013 server that is no member of the DAG, is named if its support has ended.
 """
 
 from __future__ import annotations
@@ -37,21 +36,21 @@ _RELEASE_DETAILS = ("workload.edition", "workload.service_pack", "workload.cumul
 _HOW_TO_CONFIRM = "Ask whoever wrote it, or look on a node"
 
 
-def add_extras(decision: Decision, asides: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
+def add_extras(decision: Decision, extras: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Return the decision with a question for what is only mentioned, and with the other servers whose support has ended."""
-    mentions = _choose_mentions(asides.mentioned, deployment)
+    mentions = _choose_mentions(extras.mentioned, deployment)
     if mentions and decision.status != NOT_SUPPORTED:
         decision = _ask_to_confirm(decision, mentions, deployment, context_for)
 
-    keys = drop_quoted_keys(asides.keys, decision.doubts)
-    other_groups = [str(observation.value) for observation in asides.non_member_servers if observation.field == OTHER_GROUP]
+    keys = drop_quoted_keys(extras.keys, decision.doubts)
+    other_groups = [str(observation.value) for observation in extras.non_member_servers if observation.field == OTHER_GROUP]
     caveats = decision.caveats._replace(
-        non_member_servers=tuple(_find_ended_outsiders(asides.non_member_servers, deployment, context_for, decision.as_of)),
+        non_member_servers=tuple(_find_ended_outsiders(extras.non_member_servers, deployment, context_for, decision.as_of)),
         other_groups=tuple(dict.fromkeys(other_groups)),
         keys=keys,
         disputed_systems=name_disputed_systems(deployment),
     )
-    non_members = tuple(str(observation.item) for observation in asides.non_member_servers if observation.field == NO_MEMBER)
+    non_members = tuple(str(observation.item) for observation in extras.non_member_servers if observation.field == NO_MEMBER)
     return decision._replace(caveats=caveats, evidence=decision.evidence._replace(non_members=non_members))
 
 
@@ -95,9 +94,8 @@ def _ask_to_confirm(decision: Decision, mentions: Sequence[Observation], deploym
     supposed = suppose_values(deployment, {mention.field: mention.value for mention in mentions})
     if_confirmed = decide(assess(derive(supposed), context_for), as_of=decision.as_of)
     further_values = tuple((mention.field, mention.value) for mention in mentions[1:] if mention.field != WORKLOAD_PRODUCT)
-    question = OpenQuestion(
-        _word_question(mentions), fields[:1], _HOW_TO_CONFIRM, suggested=str(mentions[0].value), suggested_with=further_values
-    )
+    text = _word_question(mentions)
+    question = OpenQuestion(text, fields[:1], _HOW_TO_CONFIRM, suggested=str(mentions[0].value), suggested_with=further_values)
     if decision.status == SUPPORTED and if_confirmed.needs_action:
         assumed = decision.assumed
         if WORKLOAD_RELEASE in fields:

@@ -226,7 +226,7 @@ class Inspection:
         if code == CODE_FALSE:
             return [] if assumed else [rule._replace(outcome=NOT_FOLLOWED)]
         if code == CODE_UNKNOWN and is_decisive:
-            unknown = [read_fields.field for read_fields in (*applies.reads, *requires.reads) if isinstance(read_fields.fact, Unknown)]
+            unknown = [read.field for read in (*applies.reads, *requires.reads) if isinstance(read.fact, Unknown)]
             return [rule._replace(outcome=UNDECIDED, missing=tuple(dict.fromkeys(unknown)))]
         if code != CODE_TRUE:
             return []

@@ -46,7 +46,6 @@ class Judgement(NamedTuple):
 
     @property
     def packs(self) -> list[Compiled]:
-        """The packs of all verdicts."""
         return [compiled for verdict in self.verdicts for compiled in verdict.packs]
 
     @property
@@ -81,13 +80,9 @@ def list_unchecked_sources(judgement: Judgement) -> list[tuple[str, str]]:
     for verdict in judgement.verdicts:
         for finding in verdict.opened_findings:
             if finding.clause.kind == "include" and finding.outcome in ("true", "unknown"):
-                rows += [
-                    (document, f"mentioned by {finding.clause.citation.document}, not included here")
-                    for document in finding.clause.documents
-                    if document not in judged_documents
-                ]
-    rows += [
-        (observation.source.file, f"`{observation.field}` was read, but the file does not say which of the machines it describes")
-        for observation in judgement.deployment.unattributed
-    ]
+                reason = f"mentioned by {finding.clause.citation.document}, not included here"
+                rows += [(document, reason) for document in finding.clause.documents if document not in judged_documents]
+    for observation in judgement.deployment.unattributed:
+        reason = f"`{observation.field}` was read, but the file does not say which of the machines it describes"
+        rows.append((observation.source.file, reason))
     return list(dict.fromkeys(rows))

@@ -1,6 +1,6 @@
 """The steps of a check that come before and after `decide`, and shorter ways to an answer.
 
-`checking.check_reading` shows all steps in order.
+`checking.check.check_reading` shows all steps in order.
 """
 
 from __future__ import annotations
@@ -44,10 +44,10 @@ def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQue
     return judgement._replace(read=reading.read, unread=reading.unread, silent=reading.silent, has_mentions=has_mentions)
 
 
-def complete_decision(decision: Decision, assessment: RuleEvaluation, judgement: Judgement, asides: EvidenceExtras = NO_EXTRAS) -> Decision:
+def complete_decision(decision: Decision, assessment: RuleEvaluation, judgement: Judgement, extras: EvidenceExtras = NO_EXTRAS) -> Decision:
     """Add all that `check` shows for a single system.
 
-    `asides` are what the evidence holds besides facts, such as a release that is only mentioned. Of all that is added here, only they can
+    `extras` are what the evidence holds besides facts, such as a release that is only mentioned. Of all that is added here, only they can
     take the status "supported" away.
     """
     decision = add_details(decision, assessment, judgement)
@@ -57,21 +57,20 @@ def complete_decision(decision: Decision, assessment: RuleEvaluation, judgement:
         from supportable.answer.apart_from_limits import assess_apart_from_limits
 
         ignoring_limits = assess_apart_from_limits(assessment, judgement.in_effect)
-        without_limits = with_extras(
-            decide(ignoring_limits, as_of=judgement.as_of), asides, judgement.in_effect, ignoring_limits.normalised.context_for
-        )
+        without_limits = decide(ignoring_limits, as_of=judgement.as_of)
+        without_limits = with_extras(without_limits, extras, judgement.in_effect, ignoring_limits.normalised.context_for)
         decision = decision._replace(apart_from_limits=without_limits)
-    return with_extras(decision, asides, judgement.in_effect, assessment.normalised.context_for)
+    return with_extras(decision, extras, judgement.in_effect, assessment.normalised.context_for)
 
 
-def with_extras(decision: Decision, asides: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
+def with_extras(decision: Decision, extras: EvidenceExtras, deployment: Deployment, context_for: ContextFor) -> Decision:
     """Add what the evidence holds besides the facts that were judged, such as other releases."""
-    if asides == NO_EXTRAS and not deployment.is_disputed(OS_RELEASE):
+    if extras == NO_EXTRAS and not deployment.is_disputed(OS_RELEASE):
         return decision
     # Imported lazily for fast startup: most evidence has none.
     from supportable.answer.extras import add_extras
 
-    return add_extras(decision, asides, deployment, context_for)
+    return add_extras(decision, extras, deployment, context_for)
 
 
 def add_outlook(decision: Decision, assessment: RuleEvaluation, judgement: Judgement) -> Decision:

@@ -22,7 +22,6 @@ class TableResult(NamedTuple):
     document: CitedDocument
     clause: str
     is_listed: Truth
-    """Whether the table lists the pair."""
     is_for_clusters: bool
     assumed: tuple[Assumption, ...]
     """The assumptions under which the table and the document's conditions of support pass."""

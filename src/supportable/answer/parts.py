@@ -159,15 +159,14 @@ class OpenQuestion(NamedTuple):
 
     @property
     def with_rule(self) -> str:
-        """The question, followed by its `rule`."""
         return f"{self.text} {self.rule}".rstrip()
 
 
 class Assumption(NamedTuple):
     """A fact that nobody stated, and that the answer takes to be true. `value` is `None` for "whatever the documents require".
 
-    `ask` is true if it is often wrong. It is then either a requirement, which `if_so` words as a condition, or a situation that only
-    decides which rules apply.
+    `ask` is true if it is often wrong. It is then either a requirement, which has a `condition`, or a situation that only decides which
+    rules apply.
     """
 
     text: str

@@ -144,10 +144,8 @@ class TrialRunner:
             return len(_find_silent_rules(after, proposal) - _find_silent_rules(self.start, proposal)), ()
         gaps = _list_gaps(assumed)
         # An old gap counts too if moving what is due anyway may close it.
-        is_unlisted_pair = any(
-            OS_RELEASE in rule.fields and WORKLOAD_RELEASE in rule.fields
-            for rule in assumed.outcome_with_defaults.completeness.inconclusive_clauses
-        )
+        inconclusive = assumed.outcome_with_defaults.completeness.inconclusive_clauses
+        is_unlisted_pair = any(OS_RELEASE in rule.fields and WORKLOAD_RELEASE in rule.fields for rule in inconclusive)
         counts_old_gaps = is_unlisted_pair and self._leaves_half_of_pair(proposal)
         if not counts_old_gaps:
             gaps -= _list_gaps(self.start.assumed)

@@ -23,9 +23,8 @@ def render(over_time: AnswerTimeline, *, full: bool = False) -> str:
 
     changes = _list_level_changes(over_time.strict) if full or not over_time.periods else _list_answer_changes(over_time)
     note = entry(scope.as_of, "no known changes", [f"The support status does not change in the requested period; {MAY_CHANGE}."])
-    calendar = Calendar(
-        name=f"Support for {printable(name)}", product="timeline", domain="timeline.supportable", stamp=scope.known_on(scope.as_of)
-    )
+    stamp = scope.known_on(scope.as_of)
+    calendar = Calendar(name=f"Support for {printable(name)}", product="timeline", domain="timeline.supportable", stamp=stamp)
     return write_calendar(calendar, [entry(*change) for change in changes], if_empty=note)
 
 
@@ -40,9 +39,8 @@ def _list_answer_changes(over_time: AnswerTimeline) -> Iterator[tuple[str, str, 
 def _list_level_changes(timeline: Timeline) -> Iterator[tuple[str, str, list[str]]]:
     for day in sorted({turn.day for course in timeline.courses for turn in course.turns}):
         turning = [(course, index) for course in timeline.courses for index, turn in enumerate(course.turns) if turn.day == day]
-        summary = "; ".join(
-            f"{issuer_name(course.issuer)}: {describe_strict_level(course.spans[index + 1].verdict)}" for course, index in turning
-        )
+        new_verdicts = [(course.issuer, course.spans[index + 1].verdict) for course, index in turning]
+        summary = "; ".join(f"{issuer_name(issuer)}: {describe_strict_level(verdict)}" for issuer, verdict in new_verdicts)
         yield day, summary, [describe_heading(timeline), *(line for course, index in turning for line in _description(course, index))]
 
 

@@ -63,9 +63,7 @@ def draw_issuer_chart(course: IssuerTimeline, timeline: Timeline) -> TimelineCha
     """Return the chart for one vendor, or `None` if there are no dates to show."""
     if timeline.first is None or timeline.last is None:
         return None
-    stretches = [
-        Stretch(first=span.first, last=span.last, state=name_state(span.verdict), lanes=_lanes(span.verdict)) for span in course.spans
-    ]
+    stretches = [Stretch(span.first, span.last, name_state(span.verdict), lanes=_lanes(span.verdict)) for span in course.spans]
     return draw_chart(stretches, timeline, course.last)
 
 

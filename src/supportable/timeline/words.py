@@ -63,9 +63,8 @@ def name_state(verdict: Verdict) -> str:
 def describe_same_level(course: IssuerTimeline, index: int) -> str:
     """Return a note for a change that leaves the level the same, or else ""."""
     before, after = (course.spans[number].verdict for number in (index, index + 1))
-    return (
-        "same level, but the vendor's term for it changes" if words.answer_for_programs(before) == words.answer_for_programs(after) else ""
-    )
+    is_same_level = words.answer_for_programs(before) == words.answer_for_programs(after)
+    return "same level, but the vendor's term for it changes" if is_same_level else ""
 
 
 def describe_today(course: IssuerTimeline, day: str) -> str:
@@ -133,9 +132,8 @@ def describe_event(event: PolicyEvent, day: str) -> str:
         confidence = words.CONFIDENCE_WORDS[event.document.confidence]
         date = f"{words.describe_revision(event.document)}{'; ' + confidence if confidence else ''}"
         return f"document {event.document.id} {kind}: {event.document.title} ({date}){through}"
-    kind = {"published": f"was published on {since}", "withdrawn": f"was withdrawn on {since}", "begins": f"is in effect from {since}"}.get(
-        event.kind, f"is in effect until {before}"
-    )
+    kinds = {"published": f"was published on {since}", "withdrawn": f"was withdrawn on {since}", "begins": f"is in effect from {since}"}
+    kind = kinds.get(event.kind, f"is in effect until {before}")
     if event.what == "contract":
         return f"the contract ({name.replace('-', ' ')}) {kind}"
     if event.what == "row":

@@ -28,7 +28,7 @@ class CatchUp(NamedTuple):
     behind: tuple[str, ...]
     done: tuple[str, ...]
     hops: tuple[Hop, ...]
-    """The way of the node that is furthest behind."""
+    """The upgrade path of the node that is furthest behind."""
     target: Successor | None
     """The release with its dates; `None` for an update that has none of its own."""
 
@@ -127,10 +127,8 @@ def has_rolling_procedure(field: str, deployment: Deployment) -> bool:
     # Imported lazily for fast startup: few clusters are being upgraded.
     from supportable.upgrades.upgrade_paths import is_path_confirmed
 
-    upgrade_path = HopChain(catch_up.hops)
-    return (
-        not upgrade_path.through and upgrade_path.method is Method.ROLLING and is_path_confirmed(members[catch_up.behind[0]], upgrade_path)
-    )
+    path = HopChain(catch_up.hops)
+    return not path.through and path.method is Method.ROLLING and is_path_confirmed(members[catch_up.behind[0]], path)
 
 
 def _find_successor(field: str, oldest: KnownValues, newest: KnownValues) -> Successor | None:

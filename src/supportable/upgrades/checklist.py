@@ -20,7 +20,9 @@ UNDESCRIBED_WORK = "Make this change on the node."
 LEFT_TO_THE_GUIDE = {
     WorkPhase.WAIT: "After each machine, wait until the cluster is healthy again. Take the checks from the vendor's guide.",
     WorkPhase.DATA: "Move the application's data. Take the method from its vendor's guide.",
-    WorkPhase.CLIENTS: "At the cutover, stop the old service, and point the clients to the new one. Take the method from the vendor's guide.",
+    WorkPhase.CLIENTS: (
+        "At the cutover, stop the old service, and point the clients to the new one. Take the method from the vendor's guide."
+    ),
     WorkPhase.RETIRE: "Keep the old system stopped, with its disks, until the new one works. Take its removal from the vendor's guide.",
 }
 """Stands for a part that the work needs, and that no pack has for this system."""
@@ -81,16 +83,12 @@ def make_checklist(procedure: Procedure | None, prerequisites: Sequence[Prerequi
     work = [*note_lines(WorkPhase.DO), *undescribed, *procedure_lines(WorkPhase.DO, WorkPhase.WAIT)]
     closing = [*_list_last_note_first(notes, WorkPhase.WAIT, WorkPhase.THEN), *note_lines(None), *procedure_lines(WorkPhase.THEN)]
     data = [*procedure_lines(WorkPhase.DATA), *_list_last_note_first(notes, WorkPhase.DATA)]
+    retiring = [*procedure_lines(WorkPhase.RETIRE), *note_lines(WorkPhase.RETIRE)]
     return Checklist(
         warnings=(*procedure_lines(WorkPhase.WARNING, WorkPhase.DATA_LOSS), *warnings),
         before=(*unmet, *note_lines(WorkPhase.BEFORE), *procedure_lines(WorkPhase.BEFORE)),
         do=(*work, *closing, *data, *procedure_lines(WorkPhase.CLIENTS), *note_lines(WorkPhase.CLIENTS)),
-        after=(
-            *procedure_lines(WorkPhase.AFTER),
-            *note_lines(WorkPhase.AFTER),
-            *procedure_lines(WorkPhase.RETIRE),
-            *note_lines(WorkPhase.RETIRE),
-        ),
+        after=(*procedure_lines(WorkPhase.AFTER), *note_lines(WorkPhase.AFTER), *retiring),
     )
 
 
@@ -103,7 +101,7 @@ def _list_last_note_first(notes: Sequence[Prerequisite], *parts: WorkPhase) -> I
 
 
 def list_notes_for_last_hop(upgrade_path: HopChain) -> tuple[Prerequisite, ...]:
-    """Return the notes of a way, without the work of its stops, which have procedures of their own."""
+    """Return the notes of an upgrade path, without the work of its stops, which have procedures of their own."""
     last_hop_notes = upgrade_path.hops[-1].prerequisites if upgrade_path.hops else ()
     notes_of_stops = [line for line in upgrade_path.prerequisites if line not in last_hop_notes]
     preparations = [line for line in notes_of_stops if line.part in (WorkPhase.WARNING, WorkPhase.BEFORE, None)]

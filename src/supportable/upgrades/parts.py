@@ -87,7 +87,6 @@ class Hop(NamedTuple):
 
     @property
     def method(self) -> Method:
-        """How its procedure makes the change."""
         if self.procedure is None:
             return Method.UNKNOWN
         if self.procedure.beside:
@@ -123,12 +122,10 @@ class HopChain(NamedTuple):
 
     @property
     def procedure(self) -> Procedure | None:
-        """The procedure of the last hop."""
         return self.hops[-1].procedure if self.hops else None
 
     @property
     def method(self) -> Method:
-        """The method of the last hop."""
         return self.hops[-1].method if self.hops else Method.UNKNOWN
 
     @property

@@ -135,10 +135,8 @@ def _route_for_all(nodes: Sequence[KnownValues], change: KnownValues, goal: Know
     others = nodes[1:] if changed_field(change) == WORKLOAD_RELEASE else ()
     for node in others:
         release = node.get(WORKLOAD_RELEASE, ABSENT)
-        is_between = is_later(WORKLOAD_RELEASE, first.get(WORKLOAD_RELEASE), release) and is_later(
-            WORKLOAD_RELEASE, release, change[WORKLOAD_RELEASE]
-        )
-        if not is_between:
+        is_ahead = is_later(WORKLOAD_RELEASE, first.get(WORKLOAD_RELEASE), release)
+        if not is_ahead or not is_later(WORKLOAD_RELEASE, release, change[WORKLOAD_RELEASE]):
             continue
         next_hop, *later_hops = find_route(node, change, goal, new_cluster=new_cluster)
         begins_with_update = later_hops and RELEASE_FIELD_OF.get(changed_field(next_hop.change)) == WORKLOAD_RELEASE

@@ -20,7 +20,7 @@ Assignment = dict[FactRef, Value | Absence]
 
 
 class DecidingFacts(NamedTuple):
-    """`slots` decide the verdict as far as the documents allow: once they are known, no other fact changes it.
+    """`fact_refs` decide the verdict as far as the documents allow: once they are known, no other fact changes it.
 
     `smallest` is true if no smaller set exists. `left_open` are the clauses that stay undecided for some values because their document does
     not address them; only the vendor can decide those.

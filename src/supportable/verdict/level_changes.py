@@ -66,9 +66,8 @@ def find_change_causes(before: DatedVerdict, after: DatedVerdict, deployment: De
             old_outcome, old_tier = _outcome_and_tier(clause, old_requirements)
             new_outcome, new_tier = _outcome_and_tier(clause, new_requirements)
             events = list_events(clause, pack, before, after, deployment)
-            all_causes.append(
-                ChangeCause(clause, pack, before=old_outcome, old_tier=old_tier, after=new_outcome, new_tier=new_tier, events=events)
-            )
+            cause = ChangeCause(clause, pack, before=old_outcome, old_tier=old_tier, after=new_outcome, new_tier=new_tier, events=events)
+            all_causes.append(cause)
     return tuple(all_causes)
 
 

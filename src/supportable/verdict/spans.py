@@ -116,9 +116,8 @@ def make_timeline(deployment: Deployment, packs: Sequence[PackHistory], scope: D
     packs_by_issuer: dict[str, list[PackHistory]] = {}
     for pack in packs:
         packs_by_issuer.setdefault(pack.whole.issuer, []).append(pack)
-    courses = tuple(
-        _TimelineBuilder(issuer, own_packs, deployment, scope, waivers).make_course() for issuer, own_packs in packs_by_issuer.items()
-    )
+    builders = (_TimelineBuilder(issuer, own_packs, deployment, scope, waivers) for issuer, own_packs in packs_by_issuer.items())
+    courses = tuple(builder.make_course() for builder in builders)
     # An issuer that never says anything about this deployment does not widen the chart.
     covering = [course for course in courses if course.is_covered]
     firsts = [course.first for course in covering if course.first is not None]

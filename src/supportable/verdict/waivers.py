@@ -31,10 +31,8 @@ def check_waivers(waivers: Collection[Waiver], packs: Sequence[Pack], deployment
     if not waivers:
         return ()
     clauses = {clause.id: (pack, clause) for pack in packs for clause in pack.clauses}
-    set_aside = dict(entry for pack in packs for entry in pack.set_aside)
-    return tuple(
-        _check_waiver(waiver, clauses.get(waiver.clause), set_aside.get(waiver.clause), deployment, question) for waiver in waivers
-    )
+    reasons = dict(entry for pack in packs for entry in pack.set_aside)
+    return tuple(_check_waiver(waiver, clauses.get(waiver.clause), reasons.get(waiver.clause), deployment, question) for waiver in waivers)
 
 
 def _check_waiver(

@@ -89,9 +89,8 @@ def describe_table_rows(finding: Finding, *, if_it_applies: bool = False) -> tup
 def _describe_near_row(near_row: NearRow) -> str:
     """Describe the cell in which a nearly matching row differs."""
     (requirement,) = condition_lines(near_row.cell)
-    return (
-        f"closest match: row {near_row.row} of the table {near_row.matrix} requires that {requirement}; it is {format_fact(near_row.fact)}"
-    )
+    row = f"row {near_row.row} of the table {near_row.matrix}"
+    return f"closest match: {row} requires that {requirement}; it is {format_fact(near_row.fact)}"
 
 
 class Duty(NamedTuple):

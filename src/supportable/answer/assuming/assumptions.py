@@ -107,11 +107,11 @@ def _make_assumptions(
             text = re.sub(r"\{([\w.]+)\}", lambda field: str(known.values.get(field[1], "unknown")), says)
         if _is_contradicted(default, known, failed_fields):
             text += " (except as stated)"
-        if_so = default.if_so
+        condition = default.if_so
         if _is_stated_for_some_nodes(default, known):
-            if_so += FOR_OTHER_NODES
+            condition += FOR_OTHER_NODES
         is_asked = _is_asked(default, known)
-        assumption = Assumption(text=text, fields=tuple(group_fields), value=value, ask=is_asked, why=default.why, condition=if_so)  # type: ignore[arg-type]
+        assumption = Assumption(text, tuple(group_fields), value, ask=is_asked, why=default.why, condition=condition)  # type: ignore[arg-type]
         yield assumption._replace(is_release_choice=is_asked and WORKLOAD_RELEASE in group_fields)
 
 
@@ -202,10 +202,8 @@ def name_needed_edition(context: RuleContext, with_defaults: WithDefaults, stric
     rules = [rule for rule in strict_outcomes if rule.code == CODE_UNKNOWN and EDITION in rule.fields and rule.can_lower_status]
     if default.if_so or not rules:
         return default
-    run_codes, usual_deployment = context.make_runner(rules), with_defaults.defaulted.deployment
-    if CODE_FALSE not in run_codes(usual_deployment.with_facts(_STANDARD)) or CODE_FALSE in run_codes(
-        usual_deployment.with_facts(_ENTERPRISE)
-    ):
+    run_codes, usual = context.make_runner(rules), with_defaults.defaulted.deployment
+    if CODE_FALSE not in run_codes(usual.with_facts(_STANDARD)) or CODE_FALSE in run_codes(usual.with_facts(_ENTERPRISE)):
         return default
     # Standard edition has defaults of its own, which may meet these rules.
     standard = apply_defaults(context.with_deployment(context.known.with_facts(_STANDARD)))

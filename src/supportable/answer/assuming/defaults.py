@@ -114,9 +114,7 @@ class Defaulted(NamedTuple):
 
     deployment: Deployment
     defaults_by_field: Mapping[str, Default]
-    """The default behind each filled field."""
     assumes_all_nodes: bool
-    """Whether the list of nodes was assumed to be complete."""
 
 
 def fill_defaults(known: Deployment, withdrawn: Collection[str] = ()) -> Defaulted:

@@ -119,9 +119,8 @@ def _copy_version_to_nodes(deployment: Deployment) -> Deployment:
     if difference is None:
         return deployment
     differing_field, cluster_fact = difference
-    nodes_with_cluster_value = [
-        node.name for node, view in zip(deployment.nodes, views, strict=False) if view.get(differing_field) == cluster_fact.value
-    ]
+    nodes_with_views = zip(deployment.nodes, views, strict=False)
+    nodes_with_cluster_value = [node.name for node, view in nodes_with_views if view.get(differing_field) == cluster_fact.value]
     if not nodes_with_cluster_value:
         return _mark_disputed(deployment, differing_field) if deployment.node_list.complete else deployment
 
@@ -200,15 +199,11 @@ def _add_levels_of_builds(deployment: Deployment) -> Deployment:
         if NODE_BUILD not in node.values:
             return node
         facts = {WORKLOAD_PRODUCT: deployment.fact(WORKLOAD_PRODUCT), **find_own_facts(node)}
-        node_deployment = derive(deployment_of("", facts))
-        if WORKLOAD_RELEASE not in node_deployment.facts:
+        alone = derive(deployment_of("", facts))
+        if WORKLOAD_RELEASE not in alone.facts:
             # Most open-source releases are only named after their version.
             levels = find_levels(str(deployment.values.get(WORKLOAD_PRODUCT)), str(node.values[NODE_BUILD]))
-            node_deployment = node_deployment.with_facts(
-                {field: Known(value, node.fact(NODE_BUILD).sources) for field, value in levels.items()}
-            )
-        return node.with_facts(
-            {node_field: node_deployment.facts[field] for field, node_field in NODE_LEVEL_FIELDS.items() if field in node_deployment.values}
-        )
+            alone = alone.with_facts({field: Known(value, node.fact(NODE_BUILD).sources) for field, value in levels.items()})
+        return node.with_facts({node_field: alone.facts[field] for field, node_field in NODE_LEVEL_FIELDS.items() if field in alone.values})
 
     return deployment.map_nodes(add_levels)

@@ -1,4 +1,4 @@
-"""Finds the traps of a design that the input does not rule out. A trap is a common mistake that ends support.
+"""Finds the pitfalls of a design that the input does not rule out. A pitfall (a pack's `Trap`) is a common mistake that ends support.
 
 Each has a sentence that states the good case, and may have a `fault`: the facts of the bad case.
 """

@@ -93,9 +93,8 @@ def with_updates_of_the_day(defaulted: Defaulted, context: RuleContext, *, stric
     for field, prefix in _UPDATE_PREFIXES.items():
         if field not in defaults_by_field:
             continue
-        latest = evaluator.get_or_compute(
-            (_find_latest_released, field), waiting, work=partial(_find_latest_released, field, context, waiting)
-        )
+        find_latest = partial(_find_latest_released, field, context, waiting)
+        latest = evaluator.get_or_compute((_find_latest_released, field), waiting, work=find_latest)
         if latest is None:
             continue
         deployment = with_values(deployment, {field: latest})

@@ -93,7 +93,6 @@ class Completeness(NamedTuple):
 
     @property
     def gap_fields(self) -> set[str]:
-        """The fields of the gaps."""
         return {field for gap in self.gaps for field in gap.fields}
 
 
@@ -130,8 +129,7 @@ class _QuestionClassifier:
             # One vendor's support does not answer for another vendor.
             self._add_uncovered(question, vendors[0] if vendors else "")
         elif any(predates_a_release(rule, self._deployment) for rule in rules_of_question):
-            # The rule lists all accepted releases, and cannot know this one. Another rule that merely has no objection does not answer for
-            # it.
+            # The rule lists all accepted releases, and cannot know this one. A rule that merely has no objection does not answer for it.
             self._add_uncovered(question, issuer="")
         elif answers:
             self.answered.append(AnsweredQuestion(question, answers, is_awaited))

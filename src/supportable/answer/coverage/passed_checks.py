@@ -35,9 +35,8 @@ def word_passed_checks(
         if not group_answers:
             continue
         # A sentence on the deployment's release must not take the date of a node that has another.
-        names = [
-            node.name for node in group.nodes if WORKLOAD_RELEASE not in placeholders_of(question.fine) or not has_own_version(node, group)
-        ]
+        names_release = WORKLOAD_RELEASE in placeholders_of(question.fine)
+        names = [node.name for node in group.nodes if not names_release or not has_own_version(node, group)]
         end = find_first_rule_end(end_dates, group_answers, names) if "end" in placeholders_of(question.fine) else None
         source = end.rule if end else group_answers[0]
         text = Placeholders(source.pack.issuer, group, end=end.day if end else None).fill(question.fine)

@@ -46,7 +46,6 @@ class StackProduct(NamedTuple):
     issuer: str = ""
     """The vendor's id, if it has a pack."""
     ships_with_os: bool = False
-    """Whether it ships with the operating system."""
     nodes: tuple[str, ...] | None = None
     """The nodes that run it; `None` for all of them."""
     kind: str | None = None

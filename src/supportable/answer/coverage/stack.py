@@ -95,9 +95,8 @@ class StackBuilder:
         product = self._products[index]
         where = tuple(dict.fromkeys(map(location_of, product.sources)))
         row = StackRow(product.layer, product.name, product.vendor or None, kind=product.kind, nodes=product.nodes, where=where)
-        row = row._replace(
-            loaded=product.loaded, lacks_version=_lacks_version(product), is_left_out=product.issuer in self._context.unselected_vendors
-        )
+        is_left_out = product.issuer in self._context.unselected_vendors
+        row = row._replace(loaded=product.loaded, lacks_version=_lacks_version(product), is_left_out=is_left_out)
         objections = self._list_objections(index)
         affirmation = None
         if not self._is_unlisted_cluster(index):
@@ -117,13 +116,8 @@ class StackBuilder:
             other_vendor = None if issuer == product.issuer else issuer_name(issuer)
             if index in self._os_indexes or product.ships_with_os:
                 row = row._replace(needs_updates=needs_later_minor(self._context, product.nodes, affirmation.until or NO_DATE))
-            return row._replace(
-                status=RowStatus.SUPPORTED,
-                by=other_vendor,
-                until=affirmation.until,
-                clauses=_list_clause_ids(affirmation.rules),
-                issuer=issuer,
-            )
+            clauses = _list_clause_ids(affirmation.rules)
+            return row._replace(status=RowStatus.SUPPORTED, by=other_vendor, until=affirmation.until, clauses=clauses, issuer=issuer)
         # Another vendor's rule may yet speak for it.
         open_rules = [outcome for status, outcome in self._objections if status is RowStatus.OPEN]
         waiting = [outcome for outcome in open_rules if self._speaks_for(outcome, product)]

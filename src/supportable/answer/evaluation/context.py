@@ -187,8 +187,8 @@ def context_for_packs(
         # Without waivers and topics, systems with the same vendors have the same packs.
         key = (_build_context, running, frozenset(applying), *packs)
         context = memory.get_or_compute(key, make_context)
-    os_elsewhere = context.skips_os or are_hosts(known)
-    return context._replace(known=known, available=packs, cache=memory, skips_os=os_elsewhere)
+    skips_os = context.skips_os or are_hosts(known)
+    return context._replace(known=known, available=packs, cache=memory, skips_os=skips_os)
 
 
 class _RunningVendor(NamedTuple):
@@ -253,9 +253,9 @@ def _build_context(
         involved.append(compiled.pack.issuer)
 
     os_vendors = {vendor.issuer for vendor in running if vendor.is_os}
-    os_elsewhere = bool(os_vendors) and os_vendors.isdisjoint(packs_by_issuer)
+    skips_os = bool(os_vendors) and os_vendors.isdisjoint(packs_by_issuer)
     waived = {status.waiver.clause: status.waiver for status in waivers if status.counts}
-    uninvolved = tuple(packs_by_issuer) if os_elsewhere and not involved else ()
+    uninvolved = tuple(packs_by_issuer) if skips_os and not involved else ()
     looked_for = [document for compiled in packs for document in compiled.pack.looked_for]
     unsigned = [compiled.pack for compiled in loaded_packs if compiled.pack.unsigned]
     # Skipped packs count too, so that the date does not depend on the cache.
@@ -265,7 +265,7 @@ def _build_context(
         involved=tuple(dict.fromkeys(involved)),
         packs=tuple(waive(compiled, waivers) for compiled in loaded_packs),
         waived=waived,
-        skips_os=os_elsewhere,
+        skips_os=skips_os,
         uninvolved=uninvolved,
         unselected_vendors=frozenset(vendors_with_product.difference(packs_by_issuer)),
         looked_for=tuple(looked_for),

@@ -42,7 +42,6 @@ class SharedCache:
         self.assessments: dict[Hashable, Any] = {}
 
     def get_or_compute(self, key: Hashable, work: Callable[[], Result]) -> Result:
-        """Return the cached result for a key, computing it if necessary."""
         result: Result = self.results.get(key, _NOT_CACHED)
         if result is _NOT_CACHED:
             result = self.results[key] = work()
@@ -159,7 +158,6 @@ class Evaluator:
         return not any(node.is_named for node in self.deployment.nodes)
 
     def _list_node_fact_ids(self, field: str) -> list[int]:
-        """Return the id of each node's fact about a field."""
         if field not in self._ids_by_node_field:
             assert self._cache is not None
             ids_by_facts = self._cache.ids_by_facts

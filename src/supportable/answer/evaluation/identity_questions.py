@@ -61,20 +61,14 @@ def ask_release_first(
     """
     names_application = WORKLOAD_PRODUCT in known.facts or WORKLOAD_RELEASE in known.facts or WORKLOAD_PRODUCT in unknown_product_fields
     # Only the application's vendor can support cluster software that follows from the topology alone.
-    follows_from_topology = (
-        TOPOLOGY in known.values
-        and known.values.get(CLUSTER_SOFTWARE) == "other"
-        and is_derived(CLUSTER_SOFTWARE, known.fact(CLUSTER_SOFTWARE))
-    )
+    is_other_software = known.values.get(CLUSTER_SOFTWARE) == "other"
+    follows_from_topology = TOPOLOGY in known.values and is_other_software and is_derived(CLUSTER_SOFTWARE, known.fact(CLUSTER_SOFTWARE))
     if not lacking and not names_application and follows_from_topology:
         topology = name_of(TOPOLOGY, known.values[TOPOLOGY])
         return [IdentityQuestion(WORKLOAD_RELEASE, f"Which database or other application runs this {topology}, and which release?")]
-    if (
-        list(lacking) != [IDENTITY_QUESTIONS[0]]
-        or WORKLOAD_RELEASE in known.facts
-        or CLUSTER_SOFTWARE not in known.values
-        or WORKLOAD_PRODUCT in unknown_product_fields
-    ):
+    lacks_only_os = list(lacking) == [IDENTITY_QUESTIONS[0]]
+    is_release_stated = WORKLOAD_RELEASE in known.facts
+    if not lacks_only_os or is_release_stated or CLUSTER_SOFTWARE not in known.values or WORKLOAD_PRODUCT in unknown_product_fields:
         return []
     shipping_conditions = (maker.when for maker in makers() if maker.field == CLUSTER_SOFTWARE and maker.with_system)
     if known.values[CLUSTER_SOFTWARE] is ABSENT or any(truth_for(when, known.values) is not FALSE for when in shipping_conditions):

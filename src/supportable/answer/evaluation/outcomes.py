@@ -45,12 +45,10 @@ class ClauseOutcome(_OutcomeFields):
 
     @property
     def document(self) -> Document:
-        """The document that the clause cites."""
         return self.pack.document(self.clause.citation.document)
 
     @property
     def tables(self) -> list[Matrix]:
-        """The tables that the clause reads."""
         names = matrices_read(self.clause)
         return [matrix for matrix in self.pack.matrices if matrix.id in names]
 

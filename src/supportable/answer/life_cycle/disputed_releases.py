@@ -14,13 +14,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.disputed_values import read_disputed_values
 from supportable.facts.fact import Absence, Fact, Known, ParsedPhrase, Unknown, Value
-from supportable.facts.field_names import (
-    CLUSTER_FIELD_OF,
-    EXTENDED_RELEASES,
-    LIFE_CYCLE_FIELDS,
-    NODE_FIELD_OF,
-    OS_RELEASE,
-)
+from supportable.facts.field_names import CLUSTER_FIELD_OF, EXTENDED_RELEASES, LIFE_CYCLE_FIELDS, NODE_FIELD_OF, OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.node_releases import list_finer_fields
 from supportable.facts.updating import DEPENDENT_FIELDS

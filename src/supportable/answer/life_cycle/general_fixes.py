@@ -84,9 +84,8 @@ def _is_within_reach(target: Successor, nodes: Sequence[KnownValues]) -> bool:
 
     upgrade_path = find_upgrade_path(nodes, dict(target.facts))
     products = {RELEASE_FIELD_OF.get(field, field) for hop in upgrade_path.hops for field in hop.change}
-    return len(products) <= 1 and all(
-        prerequisite.state is not PrerequisiteState.CONTRADICTED for prerequisite in upgrade_path.prerequisites
-    )
+    is_contradicted = any(prerequisite.state is PrerequisiteState.CONTRADICTED for prerequisite in upgrade_path.prerequisites)
+    return len(products) <= 1 and not is_contradicted
 
 
 def _is_accepted_by_rules(target: Successor, context: RuleContext, strict_outcomes: Sequence[ClauseOutcome]) -> bool:

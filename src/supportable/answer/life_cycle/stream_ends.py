@@ -63,9 +63,8 @@ def make_stream_end(streams: UpdateStreams, stream: str, context: RuleContext) -
     rule = ClauseOutcome(clause, streams.pack, CODE_TRUE)
     soon_days = GRACE_SOON_DAYS if stream == minors.table else SOON_DAYS
     page = find_release_page(rule, context.known, [None])
-    end = EndDate(
-        day, EndKind.STREAM, rule, _describe_end(streams, stream), OS_MINOR_RELEASE, streams.release, page=page, soon_days=soon_days
-    )
+    text = _describe_end(streams, stream)
+    end = EndDate(day, EndKind.STREAM, rule, text, OS_MINOR_RELEASE, streams.release, page=page, soon_days=soon_days)
     return end._replace(is_margin=bool(streams.rows[stream].planned_end))
 
 

@@ -44,7 +44,6 @@ class UpdateStreams(NamedTuple):
 
     @property
     def standard(self) -> Row:
-        """The row of the standard updates."""
         return self.rows[self.minors.table]
 
     @property
@@ -172,9 +171,8 @@ def find_ended_streams(context: RuleContext, strict_outcomes: Sequence[ClauseOut
         return []
     update_rules = [rule for rule in context.run(supposed) if rule.is_about_minor_updates]
     failed = [rule for rule in update_rules if rule not in strict_outcomes]
-    return [
-        failure._replace(basis=FailureBasis.BY_OWN_STREAM, fails_in=supposed) for failure in make_failures(supposed, failed, outcomes=())
-    ]
+    failures = make_failures(supposed, failed, outcomes=())
+    return [failure._replace(basis=FailureBasis.BY_OWN_STREAM, fails_in=supposed) for failure in failures]
 
 
 def find_stream_waiver(context: RuleContext) -> Waiver | None:

@@ -24,13 +24,13 @@ from supportable.upgrades.releases import releases_for
 def find_data_age(context: RuleContext, outcomes: Sequence[ClauseOutcome]) -> PolicyDataAge:
     """Return how old the rules and dates for a system are, and which of them are not signed."""
     renewable, hand_written = _date_life_cycles(context.known, outcomes)
-    knowledge = PolicyDataAge(
+    age = PolicyDataAge(
         read_on=context.read_on,
         dates_as_of=min(filter(None, renewable + hand_written), default=""),
         renewable_as_of=min(renewable, default=""),
         minor_dates_as_of=_date_minor_releases(context),
     )
-    return with_unsigned(knowledge, context.unsigned)
+    return with_unsigned(age, context.unsigned)
 
 
 def join_data_ages(first: PolicyDataAge, second: PolicyDataAge) -> PolicyDataAge:
@@ -43,11 +43,11 @@ def join_data_ages(first: PolicyDataAge, second: PolicyDataAge) -> PolicyDataAge
     )
 
 
-def with_unsigned(knowledge: PolicyDataAge, packs: Sequence[Pack]) -> PolicyDataAge:
+def with_unsigned(age: PolicyDataAge, packs: Sequence[Pack]) -> PolicyDataAge:
     """Return the record with the names of these unsigned packs."""
     by_id = {pack.id: pack for pack in packs}
     only_dates = tuple(pack.id for pack in by_id.values() if pack.only_dates_unsigned)
-    return knowledge._replace(unsigned=tuple(by_id), installed_dates=only_dates)
+    return age._replace(unsigned=tuple(by_id), installed_dates=only_dates)
 
 
 def _date_minor_releases(context: RuleContext) -> str:
@@ -80,9 +80,7 @@ def _date_life_cycles(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> t
             releases.append((OS_RELEASE, os_release))
             outcomes = [outcome for outcome in outcomes if HYPERVISOR_VERSION not in outcome.required]
         releases += [(field, values[field]) for field in (OS_RELEASE, WORKLOAD_RELEASE) if isinstance(values.get(field), str)]
-        numbered_products = [
-            product for product in numbered_life_cycles() if values.get(product.field, ABSENT) is not ABSENT and fits(product.when, values)
-        ]
-        releases += [(product.field, product.releases[-1].value) for product in numbered_products]
+        stated_products = [product for product in numbered_life_cycles() if values.get(product.field, ABSENT) is not ABSENT]
+        releases += [(product.field, product.releases[-1].value) for product in stated_products if fits(product.when, values)]
     imported = [source_dates()[release] for release in releases if release in source_dates()]
     return imported, [outcome.written_dates_as_of for outcome in outcomes if outcome.gives_end_date]

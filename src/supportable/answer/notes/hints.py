@@ -38,9 +38,8 @@ def open_question(text: str, fields: tuple[str, ...], known: Deployment, *, read
     if fields == (OS_RELEASE,) and not is_disputed:
         os_entry = find_system_without_release(known)
         if os_entry:
-            return OpenQuestion(
-                f"Which release of {os_entry.name} is installed?", fields, capitalised(os_entry.collect), bool(os_entry.collect)
-            )
+            text = f"Which release of {os_entry.name} is installed?"
+            return OpenQuestion(text, fields, capitalised(os_entry.collect), bool(os_entry.collect))
     if is_disputed:
         reply_fields = [fields[0]]
     else:

@@ -1,7 +1,7 @@
 """For uncovered points, lists the documents that do not address them and those that could not be found.
 
-A pack records the documents that were looked for in vain (`MissingDocument`). For Pacemaker on RHEL 9 in guests of Proxmox, the answer names
-"a Proxmox statement on guest clusters". A missing document is listed only if it is about the uncovered point; being about this
+A pack records the documents that were looked for in vain (`MissingDocument`). For Pacemaker on RHEL 9 in guests of Proxmox, the answer
+names "a Proxmox statement on guest clusters". A missing document is listed only if it is about the uncovered point; being about this
 deployment is not enough. A "silent" clause is one that stays undecided whatever becomes known.
 """
 

@@ -45,10 +45,9 @@ def ranked_questions(
     known, doubtful_defaults = context.known, find_doubted_defaults(context.known)
     purchase_fields_to_ask = purchases_to_ask(unless_bought, known)
     fields = _rank_missing_fields(lacking, waiting, doubtful_defaults)
-    questions: list[tuple[str, tuple[str, ...]]]
-    questions = [
-        (doubtful_defaults[name].question if name in doubtful_defaults else "", (name,)) for name in (*purchase_fields_to_ask, *fields)
-    ]
+    questions: list[tuple[str, tuple[str, ...]]] = []
+    for name in (*purchase_fields_to_ask, *fields):
+        questions.append((doubtful_defaults[name].question if name in doubtful_defaults else "", (name,)))
     for assumption in assumed:
         # The condition of a topic has no field, and no question.
         if not assumption.ask or not assumption.fields:
@@ -70,10 +69,8 @@ def _rank_missing_fields(
 ) -> list[str]:
     """Return the fields that required questions are `lacking` or that clauses are `waiting` for, the most important first."""
     waiting_counts = Counter(name for outcome, missing in waiting for name in _list_fields_to_ask(outcome, missing))
-    fields = sorted(
-        dict.fromkeys((*lacking, *waiting_counts)),
-        key=lambda name: (name not in doubtful_defaults, name not in lacking, -waiting_counts[name]),
-    )
+    missing_fields = dict.fromkeys((*lacking, *waiting_counts))
+    fields = sorted(missing_fields, key=lambda name: (name not in doubtful_defaults, name not in lacking, -waiting_counts[name]))
     if OS_RELEASE not in fields:
         return fields
     # Whether a system has service packs, minor releases or editions depends on which one it is.

@@ -54,7 +54,7 @@ LENGTH_MAX = 185
 class _Draft(NamedTuple):
     """A first version of a headline, with the `notes` below it.
 
-    `status_only` replaces `text` if that has more than one "if" or "unless". `says` records what the headline has covered.
+    `status_only` replaces `text` if that has more than one "if" or "unless".
     """
 
     text: str
@@ -66,7 +66,7 @@ class _Draft(NamedTuple):
 class Headline(NamedTuple):
     """A headline, the sentences that it has no room for, and the conditions that it does not name.
 
-    `says` records what the headline has covered, so that the rest of the answer need not repeat it.
+    `covered` is what it has said, so that the rest of the answer need not repeat it.
     """
 
     text: str
@@ -100,8 +100,8 @@ def add_warnings(headline: Headline, decision: Decision) -> Headline:
         further_warnings = [f"Warning: {problems[0].text} {_say_who_forbids(problems)}" for problems in others]
         # Other notes may stand between the headline and this one.
         notes = (_say_who_forbids(first, "the setting in the warning"), *further_warnings, *notes)
-    says = headline.covered._replace(clauses=list_in_headline(decision, headline.covered))
-    return headline._replace(text=text, notes=notes, covered=says)
+    covered = headline.covered._replace(clauses=list_in_headline(decision, headline.covered))
+    return headline._replace(text=text, notes=notes, covered=covered)
 
 
 def describe_status(decision: Decision) -> Headline:
@@ -311,16 +311,16 @@ def _ask_first_question(decision: Decision) -> _Draft:
     # A note has the condition that an upgrade is in progress.
     others = [question for question in questions if question.fields != (ROLLING_UPGRADE,)]
     first = others[0] if others and decision.caveats.unfinished_upgrade else questions[0]
-    says = InHeadline(question=first.fields)
+    covered = InHeadline(question=first.fields)
     version_dependent = [release.words for release in decision.caveats.open_releases if release.in_support]
     if decision.problems:
         opening = f"A problem on every operating system with a rule for it: {as_sentence(decision.problems[0].text)}"
-        says = says._replace(problem=decision.problems[0].clause)
+        covered = covered._replace(problem=decision.problems[0].clause)
     elif version_dependent and first.fields == (OS_RELEASE,):
         opening = f"{MORE_INFORMATION}: support for `{version_dependent[0]}` depends on the exact version."
     elif decision.typed_words.not_understood:
         opening = f"{MORE_INFORMATION}: {_say_undated(decision) or _say_unrecognised(decision.typed_words)}."
-        says = says._replace(words=_list_quoted(decision.typed_words))
+        covered = covered._replace(words=_list_quoted(decision.typed_words))
     elif decision.caveats.lacks_fence_device:
         opening = f"{MORE_INFORMATION}: {NO_FENCE_DEVICE}."
     else:
@@ -330,7 +330,7 @@ def _ask_first_question(decision: Decision) -> _Draft:
     notes = [as_sentence(explanation)] if explanation else []
     if first.rule and not decision.waiting_rule:
         notes.append(first.rule)
-    return _Draft(f"{opening} {question}{mark.rstrip()}", MORE_INFORMATION, tuple(notes), says)
+    return _Draft(f"{opening} {question}{mark.rstrip()}", MORE_INFORMATION, tuple(notes), covered)
 
 
 def _draft_not_covered(decision: Decision) -> _Draft:

@@ -145,9 +145,8 @@ def describe_possible_ends(decision: Decision) -> tuple[str, ...]:
         if release.in_support:
             current, ended = (_list_levels(names, words) for names in (release.in_support, release.ended))
             have = "has" if len(ended) == 1 else "have"
-            sentences.append(
-                f"`{words}` is in support if it is {joined(current, 'or')}; {joined(ended)} {have} ended. To find out, {release.collect}."
-            )
+            states = f"is in support if it is {joined(current, 'or')}; {joined(ended)} {have} ended"
+            sentences.append(f"`{words}` {states}. To find out, {release.collect}.")
         elif end is not None:
             sentences.append(f"`{words}` may reach end of support on {day_in_words(end.day)}, as {end.product} does.")
     return tuple(sentences)

@@ -51,9 +51,8 @@ def write_opening(direct_answer: DirectAnswer, on_day: str) -> str:
 def describe_requirement(direct_answer: DirectAnswer) -> str:
     """Return what happens to a system that lacks something required."""
     first = direct_answer.problems[0]
-    verdict = describe_verdict(
-        [problem for problem in direct_answer.problems if (problem.status, problem.basis) == (first.status, first.basis)]
-    )
+    alike = [problem for problem in direct_answer.problems if (problem.status, problem.basis) == (first.status, first.basis)]
+    verdict = describe_verdict(alike)
     verb = "is " if first.status == NOT_SUPPORTED else ""
     return f"{_OPPOSITES[direct_answer.opposite or Opposite.WITHOUT]}, the system {verb}{verdict[0].lower()}{verdict[1:]}"
 
@@ -69,8 +68,9 @@ def _describe_point(point: HeadlineSubject | None, decision: Decision) -> Headli
         case None:
             return describe_status(decision)
         case LifeCycle():
-            says = InHeadline(life_cycle=True, asked_date=point.is_asked, problem=decision.problems[0].clause if decision.problems else "")
-            return Headline(describe_end(point, decision.as_of), tuple(_describe_other_dates(point, decision)), covered=says)
+            problem = decision.problems[0].clause if decision.problems else ""
+            covered = InHeadline(life_cycle=True, asked_date=point.is_asked, problem=problem)
+            return Headline(describe_end(point, decision.as_of), tuple(_describe_other_dates(point, decision)), covered=covered)
         case NodeLimit():
             if point.is_stated:
                 return _introduce_status(f"Up to {point.nodes} nodes.", decision)

@@ -78,7 +78,6 @@ def _describe_conditional_replies(answer: Answer, follow_up: FollowUp) -> Iterat
 def offer_shorter_question(follow_up: FollowUp, other_replies: Sequence[str] = ()) -> Iterator[LabelledEntry]:
     """Yield the command that goes on without the unread words, if there is one."""
     if follow_up.ask_without:
-        yield LabelledEntry(
-            "Reply", [*other_replies, "If the quoted words may affect support, reword them. If not, run:"], form=WrapMode.TO_COPY
-        )
+        introduction = "If the quoted words may affect support, reword them. If not, run:"
+        yield LabelledEntry("Reply", [*other_replies, introduction], form=WrapMode.TO_COPY)
         yield LabelledEntry("", [follow_up.ask_without], form=WrapMode.COMMANDS)

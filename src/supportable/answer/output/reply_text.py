@@ -125,8 +125,6 @@ def _describe_check(check: PassedCheck, answer: Answer) -> LabelledEntry:
         return LabelledEntry("Rule", (check.text,))
     # The headline or "Confirm" has the condition. If that is most of the rule, only its source is left to give.
     is_whole_rule = 2 * len(check.condition) > len(check.plain_text)
-    return (
-        LabelledEntry("Source", (f"For the condition, see {check.source}",))
-        if is_whole_rule
-        else LabelledEntry("Rule", (check.plain_text,))
-    )
+    if is_whole_rule:
+        return LabelledEntry("Source", (f"For the condition, see {check.source}",))
+    return LabelledEntry("Rule", (check.plain_text,))

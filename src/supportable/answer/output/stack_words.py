@@ -62,21 +62,13 @@ def _describe_row(row: StackRow, answer: Answer) -> RowText:
         product += " (assumed)"
     if answer.half_upgraded and answer.in_headline.upgrade and row.status is RowStatus.OPEN:
         if not set(row.clauses).isdisjoint(answer.half_upgraded.allowed_by):
-            return RowText(
-                _name_layer(row), product, row.vendor or "", "only during the upgrade", _choose_tone(row), _describe_where_found(row)
-            )
+            status = "only during the upgrade"
+            return RowText(_name_layer(row), product, row.vendor or "", status, _choose_tone(row), _describe_where_found(row))
         rows_during_upgrade = answer.half_upgraded.rows_meanwhile
         same = (other for other in rows_during_upgrade if (other.layer, other.product, other.nodes) == (row.layer, row.product, row.nodes))
         row = next(same, row)
-    return RowText(
-        _name_layer(row),
-        product,
-        row.vendor or "",
-        _describe_status(row, answer),
-        _choose_tone(row),
-        _describe_where_found(row),
-        _describe_condition(row),
-    )
+    status, found = _describe_status(row, answer), _describe_where_found(row)
+    return RowText(_name_layer(row), product, row.vendor or "", status, _choose_tone(row), found, _describe_condition(row))
 
 
 def describe_short_stack(answer: Answer, *, merge: bool = True) -> list[RowText]:

@@ -88,11 +88,8 @@ def _try_supported_releases(family: Sequence[str], deployment: Deployment, conte
         release_failures = find_sure_failures(release_result.context, release_result.strict)
         if any(failure.outcome.clause.life_cycle for failure in release_failures):
             return
-        certain_failures = [
-            failure._replace(basis=FailureBasis.ON_EVERY_SYSTEM, fails_in=release_result.deployment)
-            for failure in release_failures
-            if failure.is_certain
-        ]
+        certain = [failure for failure in release_failures if failure.is_certain]
+        certain_failures = [failure._replace(basis=FailureBasis.ON_EVERY_SYSTEM, fails_in=release_result.deployment) for failure in certain]
         accepted_fields: set[str] = set()
         for outcome in release_result.strict:
             if outcome.code == CODE_TRUE and outcome.can_lower_status:

@@ -42,11 +42,8 @@ def ask_for_application(context: RuleContext, *, is_named: bool) -> list[Identit
         # No application changes the dates of a minor release.
         if failure.is_certain and not (failure.outcome.pack.life_cycle and OS_MINOR_RELEASE in failure.outcome.required):
             problem = describe_failure(failure.outcome.clause, failure.outcome.pack, ordinary.context.known)
-            return [
-                IdentityQuestion(
-                    WORKLOAD_PRODUCT, f"{_WHICH_APPLICATION} Unless it has its own support rules, this is a problem: {problem}"
-                )
-            ]
+            question = f"{_WHICH_APPLICATION} Unless it has its own support rules, this is a problem: {problem}"
+            return [IdentityQuestion(WORKLOAD_PRODUCT, question)]
     return []
 
 
@@ -118,9 +115,8 @@ def _try_values(context: RuleContext, field: str, values: Sequence[str], reporte
     """Yield the failures for each value, except the clauses that are reported already."""
     for value in values:
         tried = try_value(context.known, field, value, context.with_deployment)
-        new_failures = [
-            failure for failure in find_sure_failures(tried.context, tried.strict) if failure.outcome.clause.id not in reported_clauses
-        ]
+        failures = find_sure_failures(tried.context, tried.strict)
+        new_failures = [failure for failure in failures if failure.outcome.clause.id not in reported_clauses]
         yield [failure._replace(fails_in=failure.fails_in or tried.context.known) for failure in new_failures]
 
 

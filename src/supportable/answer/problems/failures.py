@@ -65,7 +65,6 @@ class Failure(NamedTuple):
 
     @property
     def offer(self) -> Offer | None:
-        """The offer that lifts it, or may lift it."""
         return self.offer_rule.clause.offer if self.offer_rule else None
 
     @property

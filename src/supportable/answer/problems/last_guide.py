@@ -33,9 +33,8 @@ class LastGuide(NamedTuple):
     def list_failures(self, context: RuleContext) -> list[Failure]:
         """Return what would fail on that version, apart from life cycles."""
         supposed = self.suppose(context.known)
-        failed = [
-            rule for rule in list_failed_rules(context.run(supposed)) if HYPERVISOR_VERSION in rule.fields and not rule.clause.life_cycle
-        ]
+        all_failed = list_failed_rules(context.run(supposed))
+        failed = [rule for rule in all_failed if HYPERVISOR_VERSION in rule.fields and not rule.clause.life_cycle]
         return make_failures(supposed, failed, outcomes=())
 
 

@@ -73,9 +73,8 @@ class Placeholders:
 
     def fill_without_nodes(self, text: str) -> str | None:
         """Return the completed sentence as if the nodes had no names."""
-        return render_template(
-            self._name_minor_releases(text), lambda placeholder: None if placeholder == "nodes" else self.value(placeholder)
-        )
+        template = self._name_minor_releases(text)
+        return render_template(template, lambda placeholder: None if placeholder == "nodes" else self.value(placeholder))
 
     def value(self, placeholder: str) -> str | None:
         if placeholder == "issuer":

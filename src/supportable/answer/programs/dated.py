@@ -57,9 +57,8 @@ class DatedProgram(JudgedProgram):
         self.has_ended = self.support.standing is Standing.ENDED
         self._find_system_end = find_system_end
         self._where = tuple(dict.fromkeys(location_of(program.source) for program in programs))
-        super().__init__(
-            choose_surest(programs), OS_RELEASE if self.product.is_appliance else WORKLOAD_RELEASE, list_nodes(programs, stated)
-        )
+        field = OS_RELEASE if self.product.is_appliance else WORKLOAD_RELEASE
+        super().__init__(choose_surest(programs), field, list_nodes(programs, stated))
         self.names = frozenset(program.full_name for program in programs)
 
     @cached_property
@@ -240,9 +239,8 @@ def list_doubtful_programs(datings: Iterable[ProgramDates], stated: Deployment) 
         programs = [record.program for record in records]
         program, support = choose_surest(programs), records[0].support
         reason, remedy = _describe_doubt(support)
-        doubt = UnclearInput(
-            (WORKLOAD_PRODUCT,), reason, program.source, typed=support.release, remedy=remedy, obstacle=UnclearReason.MENTIONED
-        )
+        name = support.release
+        doubt = UnclearInput((WORKLOAD_PRODUCT,), reason, program.source, typed=name, remedy=remedy, obstacle=UnclearReason.MENTIONED)
         row = StackRow(Layer.APPLICATION, support.release, vendor=None, nodes=list_nodes(programs, stated), status=RowStatus.OPEN)
         row = row._replace(where=(location_of(program.source),), program=program)
         yield DoubtfulProgram(doubt, row)
@@ -262,10 +260,8 @@ def _describe_doubt(support: ProgramSupport) -> tuple[str, str]:
         builds = [f"`{table_in_use().products[build.product].title}`" for build in (end, other_end) if build]
         return reason, f"Whose {support.release} is it? Write its full name, such as {' or '.join(builds)}."
     if other_end is None:
-        return (
-            f"{_describe_ended(end)}, unless it is the distribution's package",
-            f"Whose package is {support.release}? {_HOW_TO_STATE_ORIGIN}",
-        )
+        reason = f"{_describe_ended(end)}, unless it is the distribution's package"
+        return reason, f"Whose package is {support.release}? {_HOW_TO_STATE_ORIGIN}"
     whose = f"{other_end.maintainer}'s package" if other_end.system else "the vendor's package"
     return f"{_describe_ended(end)}, unless it is {whose}", f"{describe_lasting(support.release, other_end)} {_HOW_TO_STATE_ORIGIN}"
 

@@ -34,7 +34,7 @@ from supportable.facts.programs import Presence, Program
 
 
 class _Assessed(Protocol):
-    """What this module reads of an `RuleEvaluation`, which imports it."""
+    """What this module reads of a `RuleEvaluation`, whose module imports this one."""
 
     @property
     def stated(self) -> Deployment: ...
@@ -137,9 +137,8 @@ def list_undated_programs(programs: Sequence[Program], stated: Deployment) -> tu
     for _, records in sorted(records_by_name.items()):
         program = placing.choose_surest(records)
         where = tuple(dict.fromkeys(location_of(record.source) for record in records))
-        row = StackRow(
-            Layer.APPLICATION, program.full_name, vendor=None, nodes=placing.list_nodes(records, stated), where=where, program=program
-        )
+        nodes = placing.list_nodes(records, stated)
+        row = StackRow(Layer.APPLICATION, program.full_name, vendor=None, nodes=nodes, where=where, program=program)
         lacks_release = not is_unknown_software(program.full_name)
         is_accepted = not lacks_release and is_among(program.full_name, stated.accepted)
         undated.append(UndatedProgram(row, lacks_release, is_accepted))

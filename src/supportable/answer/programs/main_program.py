@@ -45,9 +45,8 @@ def _take_application(deployment: Deployment, phrase: ParsedPhrase) -> Deploymen
     """Turn an unread phrase into a program, if the table of programs knows it as an application that has no rules."""
     has_main = deployment.values.get(WORKLOAD_PRODUCT, OTHER) != OTHER
     # The version may have a key or a column of its own.
-    release_phrases = (
-        [] if has_main else [other for other in deployment.parsed_phrases if other.field == WORKLOAD_RELEASE and other.is_unread]
-    )
+    unread_releases = [other for other in deployment.parsed_phrases if other.field == WORKLOAD_RELEASE and other.is_unread]
+    release_phrases = [] if has_main else unread_releases
     version = "" if has_main else str(deployment.values.get(VERSION, ""))
     program = Program(phrase.typed, phrase.source, version=version or " ".join(other.typed for other in release_phrases))
     match = table_in_use().match(program.name, program.version)
@@ -104,9 +103,8 @@ def _take_appliance(deployment: Deployment, phrase: ParsedPhrase) -> Deployment:
 def date_main_package(stated: Deployment, as_of: str) -> ProgramDates | None:
     """Return the distribution's dates for the main application, unless it is the vendor's package or the nodes differ."""
     table, machines = table_in_use(), [node.values for node in stated.nodes]
-    product = table.products.get(
-        str(stated.values.get(WORKLOAD_PRODUCT) or family_of(stated.values.get(WORKLOAD_RELEASE), WORKLOAD_RELEASE))
-    )
+    product_id = stated.values.get(WORKLOAD_PRODUCT) or family_of(stated.values.get(WORKLOAD_RELEASE), WORKLOAD_RELEASE)
+    product = table.products.get(str(product_id))
     systems = set(map(name_system, machines))
     if product is None or not product.has_rules or len(systems) != 1 or not as_of:
         return None

@@ -53,9 +53,8 @@ def find_mentions(texts: Iterable[tuple[str, Source]]) -> list[Program]:
 
 
 def _judge_mention(mention: Program, system: RuleEvaluation, as_of: str) -> Iterator[DoubtfulProgram]:
-    row = StackRow(
-        Layer.APPLICATION, mention.full_name, vendor=None, status=RowStatus.OPEN, where=(location_of(mention.source),), program=mention
-    )
+    where = (location_of(mention.source),)
+    row = StackRow(Layer.APPLICATION, mention.full_name, vendor=None, status=RowStatus.OPEN, where=where, program=mention)
     releases = read_release_name(mention.full_name)
     if not releases:
         if mention.name[:1].isdigit():

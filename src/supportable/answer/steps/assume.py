@@ -56,13 +56,11 @@ class Assumed(NamedTuple):
 def assume(normalised: Normalised, evaluated: Evaluated) -> Assumed:
     """Return what the rules say if every missing fact has its usual value."""
     context = normalised.context
-    assumed_by_kind = [
-        assume(normalised.as_if_all(kind), of_kind) for kind, of_kind in zip(normalised.kinds, evaluated.of_kinds, strict=True)
-    ]
+    kinds = zip(normalised.kinds, evaluated.of_kinds, strict=True)
+    assumed_by_kind = [assume(normalised.as_if_all(kind), of_kind) for kind, of_kind in kinds]
     if takes_defaults(normalised, evaluated):
-        review = _evaluate_with_defaults(
-            context, evaluated, [of_kind.outcome_with_defaults for of_kind in assumed_by_kind if of_kind.outcome_with_defaults]
-        )
+        kind_reviews = [of_kind.outcome_with_defaults for of_kind in assumed_by_kind if of_kind.outcome_with_defaults]
+        review = _evaluate_with_defaults(context, evaluated, kind_reviews)
         rules = _collect_outcomes(context, review.with_defaults)
     else:
         # What is usual depends on the products. Until they are named, only the known releases' end dates can be given.
@@ -118,17 +116,15 @@ def collect_assumptions(
     if review is None or evaluated.ends_all_support:
         return ()  # Nothing was assumed, or the status cannot get worse.
     failed_rules = [failure.outcome for failure in evaluated.failures]
-    defaults = explain_defaults(
-        context, review.with_defaults, evaluated.strict, failed=failed_rules, answered=review.completeness.read_fields
-    )
+    answered = review.completeness.read_fields
+    defaults = explain_defaults(context, review.with_defaults, evaluated.strict, failed=failed_rules, answered=answered)
 
     # No assumption is listed for a field that the input mentions, even unclearly.
     mentioned_fields = evaluated.unknown_product_fields | doubted_fields
     if doubted_fields:
         # One default may set several fields. If its main field, the `subject`, is in doubt, all are.
-        mentioned_fields |= {
-            field for field, default in review.with_defaults.defaulted.defaults_by_field.items() if default.subject in doubted_fields
-        }
+        defaults_by_field = review.with_defaults.defaulted.defaults_by_field
+        mentioned_fields |= {field for field, default in defaults_by_field.items() if default.subject in doubted_fields}
     shown_assumptions = [assumption for assumption in defaults if mentioned_fields.isdisjoint(assumption.fields)]
 
     # A minor release that nobody stated may have lost its updates. Say so, unless a default already does.

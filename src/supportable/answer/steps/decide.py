@@ -247,13 +247,13 @@ def _list_waived_checks(assessment: RuleEvaluation) -> tuple[PassedCheck, ...]:
 
 
 def _find_data_age(assessment: RuleEvaluation) -> PolicyDataAge:
-    knowledge = find_data_age(assessment.context, assessment.evaluated.strict)
+    age = find_data_age(assessment.context, assessment.evaluated.strict)
     for ruled_program in assessment.ruled_programs:
         program_assessment = ruled_program.assessment
-        knowledge = join_data_ages(knowledge, find_data_age(program_assessment.context, program_assessment.evaluated.strict))
+        age = join_data_ages(age, find_data_age(program_assessment.context, program_assessment.evaluated.strict))
     for program in assessment.dated_programs:
-        knowledge = join_data_ages(knowledge, find_program_data_age(program.product, program.end))
-    return knowledge
+        age = join_data_ages(age, find_program_data_age(program.product, program.end))
+    return age
 
 
 def _list_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Problem, ...]:
@@ -265,11 +265,9 @@ def _list_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Problem, 
         problems += program.claim_problems(_list_own_problems(program.assessment, as_of=as_of))
     for dated in assessment.dated_programs:
         problems += dated.list_problems()
-    decisive_clauses = {failure.outcome.clause.id for failure in assessment.evaluated_with_programs.decisive}
+    decisive = {failure.outcome.clause.id for failure in assessment.evaluated_with_programs.decisive}
     # Keep the order of `problems_in_order`: certain problems by status, those that a purchase may lift, and those that decide nothing.
-    problems.sort(
-        key=lambda problem: (problem.clause not in decisive_clauses, bool(problem.unless), problem.status != Status.NOT_SUPPORTED)
-    )
+    problems.sort(key=lambda problem: (problem.clause not in decisive, bool(problem.unless), problem.status != Status.NOT_SUPPORTED))
     return tuple(problems)
 
 
@@ -281,9 +279,8 @@ def _list_own_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Probl
     problems = problems_in_order(failures, Evaluator(assessment.stated, context.cache))
     problems = mark_ends_of_hosts(problems, failures, context.known)
     mixed_cluster = assessment.stated if assessment.normalised.kinds else None
-    problems = with_general_fixes(
-        problems, failures, context, strict_outcomes=assessment.evaluated.strict, mixed=mixed_cluster, as_of=as_of
-    )
+    strict_outcomes = assessment.evaluated.strict
+    problems = with_general_fixes(problems, failures, context, strict_outcomes=strict_outcomes, mixed=mixed_cluster, as_of=as_of)
     if mixed_cluster is not None and problems:
         # Imported lazily for fast startup: most clusters have nodes that are alike.
         from supportable.answer.mixed.fixes import with_alternative_fixes
@@ -295,9 +292,8 @@ def _list_own_problems(assessment: RuleEvaluation, *, as_of: str) -> tuple[Probl
 
 def _add_other_packages(problems: tuple[Problem, ...], assessment: RuleEvaluation) -> tuple[Problem, ...]:
     """Add to each problem about the end of the main application what holds for the distribution's package of it."""
-    ended_clauses = {
-        failure.outcome.clause.id for failure in assessment.evaluated.ended if release_field(failure.outcome) == WORKLOAD_RELEASE
-    }
+    ended_rules = [failure.outcome for failure in assessment.evaluated.ended]
+    ended_clauses = {rule.clause.id for rule in ended_rules if release_field(rule) == WORKLOAD_RELEASE}
     if not ended_clauses:
         return problems
     # Imported lazily for fast startup: most applications are in support.

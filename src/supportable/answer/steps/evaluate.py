@@ -143,9 +143,8 @@ def _list_failures(
     failures = without_repeats(failures, context.known)
     if evaluated_by_kind:
         # A cluster of different nodes is never better than its worst kind of node.
-        kind_failures = [
-            (kind, failure) for kind, of_kind in zip(normalised.kinds, evaluated_by_kind, strict=True) for failure in of_kind.decisive
-        ]
+        kinds = zip(normalised.kinds, evaluated_by_kind, strict=True)
+        kind_failures = [(kind, failure) for kind, of_kind in kinds for failure in of_kind.decisive]
         failures = list(combine_failures(failures, kind_failures, normalised.stated))
     return tuple(sorted(failures, key=lambda failure: failure.level))
 

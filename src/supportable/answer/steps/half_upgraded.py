@@ -84,7 +84,7 @@ def _find_lags(stated: Deployment) -> Iterator[UpgradeLag]:
             continue
         # The nodes differ in the release itself, or only in one of its updates.
         changed_field = next(iter(catch_up.change))
-        upgrade_path = HopChain(catch_up.hops)
+        path = HopChain(catch_up.hops)
         nodes_by_release: dict[str, list[str]] = {}
         for name in (*catch_up.behind, *catch_up.done):
             if changed_field in members[name]:
@@ -97,10 +97,8 @@ def _find_lags(stated: Deployment) -> Iterator[UpgradeLag]:
             releases=tuple(shown_nodes.items()),
             behind=behind,
             target=name_level(changed_field, {**members[catch_up.done[0]], **catch_up.change}),
-            checklist=make_checklist(
-                upgrade_path.procedure, upgrade_path.prerequisites, list_needed_parts(upgrade_path.procedure, is_cluster=True)
-            ),
-            guide=upgrade_path.procedure.source.address if upgrade_path.procedure else "",
-            stops_cluster=any(hop.stops_cluster for hop in upgrade_path.hops),
+            checklist=make_checklist(path.procedure, path.prerequisites, list_needed_parts(path.procedure, is_cluster=True)),
+            guide=path.procedure.source.address if path.procedure else "",
+            stops_cluster=any(hop.stops_cluster for hop in path.hops),
             is_major=changed_field == field,
         )

@@ -186,9 +186,8 @@ def assume_later_validation(known: Deployment) -> list[Assumption]:
     if not isinstance(day, str):
         return []
     for os_release in dict.fromkeys(node.values[OS_RELEASE] for node in known.nodes if OS_RELEASE in node.values):
-        first_days = [
-            release.out for release in dated_releases() if (release.field, release.value) == (OS_RELEASE, os_release) and release.out
-        ]
+        entries = [release for release in dated_releases() if (release.field, release.value) == (OS_RELEASE, os_release)]
+        first_days = [release.out for release in entries if release.out]
         if first_days and day < min(first_days):
             name = names_of(OS_RELEASE, [os_release])[0]
             text = f"the cluster has passed a validation on {name} (the last known one is of {day_in_words(day)})"

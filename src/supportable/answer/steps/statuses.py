@@ -115,7 +115,7 @@ def _list_doubted_rules(doubts: "Sequence[Doubt]", normalised: Normalised) -> li
     the status of the whole system.
     """
     values_of_keys = {phrase.typed for phrase in normalised.stated.parsed_phrases if phrase.field}
-    values_of_keys.update(normalised.accepted)  # Step 1 has moved these out of `words`.
+    values_of_keys.update(normalised.accepted)  # Step 1 has moved these out of `parsed_phrases`.
     rules: list[ClauseOutcome] = []
     for doubt in doubts:
         if doubt.record.typed not in values_of_keys:

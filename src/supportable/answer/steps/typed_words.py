@@ -25,9 +25,8 @@ def review_typed_words(assessment: RuleEvaluation, status: Status) -> TypedWords
     typed_words = sort_typed_words(stated)
     undated_names = [program.name for program in assessment.undated_programs if not program.lacks_release and not program.is_accepted]
     vague_names = list_vague_programs(assessment)
-    typed_words = typed_words._replace(
-        not_understood=(*typed_words.not_understood, *vague_names, *undated_names), ambiguous=(*typed_words.ambiguous, *vague_names)
-    )
+    not_understood = (*typed_words.not_understood, *vague_names, *undated_names)
+    typed_words = typed_words._replace(not_understood=not_understood, ambiguous=(*typed_words.ambiguous, *vague_names))
     has_unchecked_input = stated.accepted or stated.unread_clauses or typed_words.not_understood
     if not has_unchecked_input and status is not NOT_COVERED:
         return typed_words
