@@ -190,9 +190,8 @@ def change_report(request: PageRequest) -> str:
     changes = changes_in(request.given["planned"])
     if not changes:
         raise UsageError("there is no change to save", hint="enter the planned changes first")
-    return compare_change(
-        request.reading, changes, request.question, lambda query, _: request.advisor.packs(query), with_plan=False
-    ).render()
+    checked = compare_change(request.reading, changes, request.question, lambda query, _: request.advisor.packs(query), with_plan=False)
+    return checked.render()
 
 
 def demand_report(request: PageRequest) -> str:

@@ -52,9 +52,8 @@ class Tools:
         """Return the closest rules in brief."""
         rules = self._advisor.search(query, product=product, limit=limit or RULES_SHOWN, as_of=as_of)
         note = "Closest rules, not a verdict. If none applies, the policies may not cover the question." if rules else "No rule matches."
-        return truncate_to_fit(
-            {"note": note, "rules": [*map(_rule_in_brief, rules)]}, room=None if limit else REPLY_BYTES_MAX, how="pass limit"
-        )
+        reply = {"note": note, "rules": [*map(_rule_in_brief, rules)]}
+        return truncate_to_fit(reply, room=None if limit else REPLY_BYTES_MAX, how="pass limit")
 
     def get_rule(self, ids: str | Sequence[str], as_of: str | None = None, product: str = "", full: bool = False) -> Reply:
         """Return rules with their sources. The size limit applies to each rule separately."""
@@ -109,10 +108,8 @@ class Tools:
         if change:
             if focus:
                 raise UsageError("`focus` cannot be used with `change`", hint="omit one of them")
-            reply: Reply = {
-                "problems": [*map(_problem_reply, unrecognised_in(facts or {}))],
-                **self._check_change(reading, change, as_of, full=full),
-            }
+            problems = [*map(_problem_reply, unrecognised_in(facts or {}))]
+            reply: Reply = {"problems": problems, **self._check_change(reading, change, as_of, full=full)}
             return truncate_to_fit(reply, first=("problems", "newly_failing", "in_place_why", "also_needed"), room=_room(full))
         advice = self._advisor.check(reading, as_of=as_of, focus=[focus] if isinstance(focus, str) else focus)
         answer = advice.answer
@@ -143,9 +140,8 @@ class Tools:
         reply |= focus_reply(advice) if advice.focus else answer_reply(advice, full=full)
         if evidence:
             reply["facts_read"] = list(facts_in_words(reading.deployment))
-        return truncate_to_fit(
-            reply, first=("problems", "findings", "stack", "not_judged", "focus_rules", "not_covered", "unread"), room=_room(full)
-        )
+        most_important = ("problems", "findings", "stack", "not_judged", "focus_rules", "not_covered", "unread")
+        return truncate_to_fit(reply, first=most_important, room=_room(full))
 
     def _check_change(self, reading: Reading, change: str | Sequence[str], as_of: str | None, *, full: bool) -> Reply:
         question = self._advisor.question(as_of)
@@ -216,9 +212,8 @@ class Tools:
         """Return the duties in a support case about a third party's product (the `component`): what each party may and must do."""
         question = self._advisor.question(as_of)
         about = component_given(component or kind, kind, maker) if kind else component
-        process = support_process(
-            strict_reading_of(facts), question, self._advisor.packs(question), component=about, issuer=issuer_called(vendor)
-        )
+        reading = strict_reading_of(facts)
+        process = support_process(reading, question, self._advisor.packs(question), component=about, issuer=issuer_called(vendor))
         duties = []
         for duty in process.duties:
             entry: Reply = {"rule": duty.rule, "text": duty.text, "when": " and ".join(duty.when), "until": " or ".join(duty.until)}
@@ -290,9 +285,7 @@ class Tools:
             note += " Whether a rule covers it is another question: call search_rules."
             return truncate_to_fit({"note": note, "gaps": coverage.gaps}, room=_list_room(full))
         if product or full:
-            subjects = [
-                f"{issuer_name(subject.issuer)}: {subject.subject} ({_describe_extent([subject])})" for subject in coverage.subjects
-            ]
+            subjects = [f"{issuer_name(entry.issuer)}: {entry.subject} ({_describe_extent([entry])})" for entry in coverage.subjects]
             read_on = max((subject.retrieved for subject in coverage.subjects), default="")
             note = "" if subjects else "No rule covers it."
             reply = {"note": note, "releases": coverage.releases, "read_on": read_on, "subjects": subjects, "gaps": coverage.gaps}
@@ -301,9 +294,8 @@ class Tools:
         for subject in coverage.subjects:
             by_issuer.setdefault(subject.issuer, []).append(subject)
         vendors = [f"{issuer_name(issuer)} ({_describe_extent(issuers_subjects)})" for issuer, issuers_subjects in by_issuer.items()]
-        return truncate_to_fit(
-            {"vendors": vendors, "known_gaps": len(coverage.gaps), "note": "Name a product or vendor for its subjects and gaps."}
-        )
+        note = "Name a product or vendor for its subjects and gaps."
+        return truncate_to_fit({"vendors": vendors, "known_gaps": len(coverage.gaps), "note": note})
 
     def refusal(self, error: SupportableError) -> Reply:
         """Return every problem of an error; for a mistake in the facts, also the fields that may have been meant."""

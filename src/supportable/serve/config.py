@@ -70,9 +70,8 @@ def read_config(file: Path) -> Settings:
     try:
         data = file.read_bytes()
     except OSError as error:
-        raise UsageError(
-            f"the configuration cannot be read: {reason_of(error)}", Place(str(file)), "docs/guide/team.md has an example"
-        ) from None
+        message = f"the configuration cannot be read: {reason_of(error)}"
+        raise UsageError(message, Place(str(file)), "docs/guide/team.md has an example") from None
     tree, unreadable = parse_yaml_tree(decode(data), str(file))
     problems, settings = Problems(unreadable), Settings()
     if tree is not None:
@@ -94,9 +93,8 @@ def with_url(settings: Settings, url: str) -> Settings:
         if urlsplit(url).path.strip("/") or "?" in url or "#" in url:
             raise UsageError("`--url` must not have a path", None, "give the console a host name of its own")
     if url and settings.sign_in is None:
-        raise UsageError(
-            "`--url` needs a sign-in", None, "use `--config FILE` with `sign_in: oidc` or `sign_in: proxy`; see docs/guide/team.md"
-        )
+        hint = "use `--config FILE` with `sign_in: oidc` or `sign_in: proxy`; see docs/guide/team.md"
+        raise UsageError("`--url` needs a sign-in", hint=hint)
     if settings.sign_in is not None and not url:
         raise UsageError("the configuration has `sign_in`, which needs `--url`", None, "give the URL that people open")
     return Settings(url and origin_of(url), settings.sign_in, settings.grants, settings.notifications)
@@ -129,9 +127,8 @@ def _read_sign_in(node: YamlNode, problems: Problems) -> OpenId | Proxy | None:
     section = values.table(node, ("oidc", "proxy"), problems)
     oidc, proxy = section.get("oidc"), section.get("proxy")
     if oidc is not None and proxy is None:
-        return _read_open_id(
-            values.table(oidc, ("issuer", "client_id", "client_secret_file", "scopes", "groups_claim"), problems), problems
-        )
+        keys = ("issuer", "client_id", "client_secret_file", "scopes", "groups_claim")
+        return _read_open_id(values.table(oidc, keys, problems), problems)
     if proxy is not None and oidc is None:
         return _read_proxy(values.table(proxy, ("secret_file", *_DEFAULT_HEADERS), problems), problems)
     problems.add("`sign_in` needs exactly one of `oidc` and `proxy`", node.place)

@@ -21,9 +21,8 @@ def person_in(headers: Headers, proxy: Proxy) -> Person:
     if not (user := _single_header(headers, proxy.user_header)):
         raise Refusal(401, "the sign-in proxy named no user", f"it must set the header {proxy.user_header} exactly once")
     groups = [group.strip() for line in headers.getlist(proxy.groups_header) for group in _as_utf8(line).split(",")]
-    return person_from(
-        f"proxy {user}", _single_header(headers, proxy.name_header) or user, _single_header(headers, proxy.email_header), groups
-    )
+    name = _single_header(headers, proxy.name_header) or user
+    return person_from(f"proxy {user}", name, _single_header(headers, proxy.email_header), groups)
 
 
 def _single_header(headers: Headers, name: str) -> str:

@@ -103,9 +103,8 @@ class _McpResponse(Response):
         del self.headers["content-length"]
         self._server = call.console.assistant_tools
         self._message = call[_MESSAGE.name].path.read_bytes()
-        self._tools = {
-            name: (_descriptions()[name], partial(_run_tool, call, tool)) for name, tool in _TOOLS.items() if call.who.can("read")
-        }
+        offered = _TOOLS if call.who.can("read") else {}
+        self._tools = {name: (_descriptions()[name], partial(_run_tool, call, tool)) for name, tool in offered.items()}
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         unread = [{"type": "http.request", "body": self._message}]

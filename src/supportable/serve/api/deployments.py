@@ -60,9 +60,8 @@ def _advice_json(call: Call, advice: Advice) -> dict[str, Any]:
 def judge(call: Call) -> Response:
     """Answer a question in plain words, or check a set of facts. Nothing is saved."""
     if bool(call["words"]) == bool(call["facts"]):
-        raise Refusal(
-            422, "exactly one of `words` and `facts` is required", 'send one of the two, such as {"words": "RHEL 9 cluster on VMware"}'
-        )
+        hint = 'send one of the two, such as {"words": "RHEL 9 cluster on VMware"}'
+        raise Refusal(422, "exactly one of `words` and `facts` is required", hint)
     advisor, answers, as_of = call.console.advisor, answers_of(call.given), call["as_of"] or None
     if call["words"]:
         advice = advisor.ask(call["words"], answers=answers, as_of=as_of, rule=call["rule"] or None)

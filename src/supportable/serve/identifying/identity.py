@@ -1,7 +1,7 @@
 """Identifies clusters: proposes a name for a new deployment, and decides whether two sources describe the same cluster.
 
 A deployment is all facts about one cluster or machine. They can come from several sources, such as a node's own report and a row of a
-fleet (an uploaded inventory). Each source is reduced to its names, an `ClusterIdentity`, and `compare_identities` compares two of those.
+fleet (an uploaded inventory). Each source is reduced to its names, a `ClusterIdentity`, and `compare_identities` compares two of those.
 """
 
 from __future__ import annotations

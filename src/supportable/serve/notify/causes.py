@@ -1,7 +1,7 @@
 """Says what caused an answer (whether a system is supported) to change: new facts, a fleet's column mapping, the policies or the date.
 
-`cause_of` compares the inputs of the old and the new answer, and returns one of those four for the record of changes. `described` words
-it for a notification, such as "a policy update" or "a report of the node db1".
+`cause_of` compares the inputs of the old and the new answer, and returns one of those four for the record of changes. `describe_cause`
+words it for a notification, such as "a policy update" or "a report of the node db1".
 """
 
 from __future__ import annotations
@@ -19,7 +19,7 @@ FACTS, MAPPING, POLICY, DAY = "facts", "mapping", "policy", "day"
 class ChangeCause(NamedTuple):
     """`kind` is its value in webhooks, `words` its wording in mail.
 
-    `more_may_follow` is true if more steps may follow, as when nodes report one after the other. The news then waits (`settling.py`).
+    With `more_may_follow`, as when nodes report one after the other, the news waits (`settling.py`).
     """
 
     kind: str

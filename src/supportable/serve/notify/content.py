@@ -130,7 +130,7 @@ def payload_of(kind: str, stored_events: Sequence[StoredEvent], origin: str) -> 
 
 
 def digest_of(stored_events: Sequence[StoredEvent], origin: str, beginning: Payload) -> Payload:
-    """Return the weekly digest: the `beginning` of `digest.py`, if there is one, and a section for each kind of event."""
+    """Return the weekly digest: the `beginning` from `digest.write_opening`, if there is one, and a section for each kind of event."""
     sections = []
     for kind in events.KINDS:
         of_kind = [stored for stored in stored_events if stored.event.kind == kind]

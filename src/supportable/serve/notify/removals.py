@@ -18,16 +18,13 @@ from supportable.serve.storage.summaries import STATUSES, AnswerSummary, summary
 
 def removal_event(name: str, owner: str, last: AnswerSummary, cause: str) -> Event:
     """Return the event for a system whose last answer had a problem."""
+    problem = describe_first_problem(last.problems)
     return Event(
         kind=SYSTEM_REMOVED,
         name=name,
         owner=owner,
         summary=f"no longer listed (was: {last.label})",
-        lines=(
-            f"Not known to be fixed: {describe_first_problem(last.problems)}",
-            f"Cause: {cause}.",
-            "If the system still runs, add it again.",
-        ),
+        lines=(f"Not known to be fixed: {problem}", f"Cause: {cause}.", "If the system still runs, add it again."),
         path=f"/systems?{urlencode({'owner': owner})}",
         details={"previous_status": last.status},
         rank=list(STATUSES).index(last.status),
@@ -42,6 +39,5 @@ def record_deletion(database: Database, source: AnswerSource, cause: str) -> Non
         AND NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = s.tenant AND j.system = s.id)"""
     parse_summary = cache(summary_from_json)
     systems = database.each(query, source.id)
-    events.record(
-        database, [removal_event(name, owner, parse_summary(text), cause) for name, owner, text in systems if parse_summary(text).problems]
-    )
+    removals = [removal_event(name, owner, parse_summary(text), cause) for name, owner, text in systems if parse_summary(text).problems]
+    events.record(database, removals)

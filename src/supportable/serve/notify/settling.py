@@ -93,9 +93,8 @@ def _load_unsettled(database: Database, system: str) -> _WaitingNews | None:
     if row is None:
         return None
     since, summary, owner, causes = row
-    return _WaitingNews(
-        since, summary_from_json(summary) if summary else None, owner, tuple(ChangeCause(*cause) for cause in json.loads(causes))
-    )
+    announced = summary_from_json(summary) if summary else None
+    return _WaitingNews(since, announced, owner, tuple(ChangeCause(*cause) for cause in json.loads(causes)))
 
 
 def _let_settle(database: Database, step: Transition, waiting: _WaitingNews | None) -> None:

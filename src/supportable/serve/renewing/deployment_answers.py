@@ -77,17 +77,14 @@ class DeploymentAnswers:
         judgement = advice.judgement
         return self._result(advice.answer, endings_of(judgement), judgement.deployment, judgement.waivers)
 
-    def _result(
-        self, answer: Answer, endings: Sequence[Ending], deployment: Deployment, statuses: Sequence[WaiverStatus]
-    ) -> JudgedDeployment:
+    def _result(self, answer: Answer, ends: Sequence[Ending], deployment: Deployment, statuses: Sequence[WaiverStatus]) -> JudgedDeployment:
         day = answer.as_of
         waivers = tuple(status.waiver for status in statuses)
         # The end of a node's release counts even if the other nodes have not reported.
         variants = filter(None, (deployment, _known_nodes_only(deployment)))
         due = min(self.due_dates.for_reading(Reading(variant, (), (), waivers), day) for variant in variants)
-        return JudgedDeployment(
-            summary_of(answer, deployment, endings), day, min(due, find_due_of_routes([answer], day)), identity_of(deployment)
-        )
+        due = min(due, find_due_of_routes([answer], day))
+        return JudgedDeployment(summary_of(answer, deployment, ends), day, due, identity_of(deployment))
 
     def store(self, database: Database, source: AnswerSource, result: JudgedDeployment, *, digest: str = "", run: str = "") -> None:
         """Store an answer in the caller's transaction. With the `digest` of the judged facts, skip it if they have changed since."""
@@ -95,9 +92,8 @@ class DeploymentAnswers:
         if digest in ("", stored.digest):
             basis = self._basis(stored.digest, result)
             system = JudgedSystem("", stored.name, stored.owner, 0, identity=result.identity)
-            store_answers(
-                database, source, basis, [result.summary], [system], sources.FleetNotes(), StoreOptions(result.due, self._notify, run)
-            )
+            options = StoreOptions(result.due, self._notify, run)
+            store_answers(database, source, basis, [result.summary], [system], sources.FleetNotes(), options)
             joined.record_seen(database, source.deployment)
 
     def postpone(self, database: Database, source: AnswerSource, basis: AnswerBasis) -> None:

@@ -38,8 +38,8 @@ def application(console: Console) -> Dispatcher:
     """Return the application of a console."""
 
     def refuse(request: Request, refusal: Refusal) -> Response:
-        return (
-            problem_reply(refusal) if is_for_programs(request.scope["path"]) else sign_in.show_refusal(console.settings, request, refusal)
-        )
+        if is_for_programs(request.scope["path"]):
+            return problem_reply(refusal)
+        return sign_in.show_refusal(console.settings, request, refusal)
 
     return Dispatcher(console, ROUTES, refuse=refuse)

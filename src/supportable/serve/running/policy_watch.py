@@ -144,9 +144,8 @@ class PolicyWatch:
             return "restart it to use the new ones"
         try:
             environment = {**os.environ, _TRIAL_VARIABLE: "1"}
-            trial = subprocess.run(
-                _own_command(), env=environment, stdin=subprocess.DEVNULL, capture_output=True, timeout=TRIAL_S, check=False
-            )
+            command = _own_command()
+            trial = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, capture_output=True, timeout=TRIAL_S, check=False)
         except (OSError, subprocess.TimeoutExpired) as error:
             return f"a trial start failed ({type(error).__name__})"
         return f"a trial start failed:\n{trial.stderr.decode(errors='replace').strip()}" if trial.returncode else ""

@@ -93,9 +93,8 @@ def _listen(host: str, port: int) -> socket.socket:
         listener = socket.create_server((host, port), family=socket.AF_INET6 if ":" in host else socket.AF_INET)
     except OSError as error:
         why = (error.strerror or "").partition(" (")[0].lower()
-        raise SupportableError(
-            f"port {port} of {host} cannot be used: {why}", hint="specify another with `--port`; 0 picks a free one"
-        ) from None
+        hint = "specify another with `--port`; 0 picks a free one"
+        raise SupportableError(f"port {port} of {host} cannot be used: {why}", hint=hint) from None
     # Without this option, each reply waits 40 ms for an acknowledgement. asyncio sets it only on sockets that it made itself.
     # Connections inherit it from the listener.
     listener.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)

@@ -3,7 +3,7 @@
 A state is a `StoredEvidence`: the facts, the files they came from, and the fields that somebody marked as unknown. If a step corrects the
 cluster's name from "web" to "shop", `changes_between` gives one `FactChange` from "web" to "shop".
 
-`reverted` works like reverting a commit: values that later steps changed again are left alone.
+`revert_step` works like reverting a commit: values that later steps changed again are left alone.
 """
 
 from __future__ import annotations
@@ -193,9 +193,8 @@ def listing_in_words(listing: Listing) -> str:
 
 def is_same_state(old: StoredEvidence, new: StoredEvidence) -> bool:
     """Whether two states are identical, including their sources."""
-    return _split_into_parts(old) == _split_into_parts(new) and not any(
-        _list_newly_set_aside(old.reading.deployment, new.reading.deployment)
-    )
+    newly_set_aside = _list_newly_set_aside(old.reading.deployment, new.reading.deployment)
+    return _split_into_parts(old) == _split_into_parts(new) and not any(newly_set_aside)
 
 
 def revert_step(now: StoredEvidence, *, before: StoredEvidence, after: StoredEvidence) -> StoredEvidence:
@@ -213,7 +212,7 @@ def revert_step(now: StoredEvidence, *, before: StoredEvidence, after: StoredEvi
             current[key] = old.get(key)
     undone = _join_parts({key: value for key, value in current.items() if value is not None}, now)
 
-    # The records of reports (`collected`) and the disputes are not parts of a `_StateParts`. Those from before the step are added back, and
+    # The records of reports (`collected`) and the disputes are not among the parts. Those from before the step are added back, and
     # the records of archives that could not be read to their end (`losses`) stay only if they were there before it, or came later.
     with_losses = [record for record in after.reading.deployment.collected if record.losses]
     remaining_records = [record for record in now.reading.deployment.collected if record not in with_losses]
@@ -248,7 +247,7 @@ def _split_into_parts(evidence: StoredEvidence) -> _StateParts:
 
 
 def _join_parts(state: _StateParts, template: StoredEvidence) -> StoredEvidence:
-    """Reverse `_split_into_parts`. What a `_StateParts` does not hold is taken from `template`."""
+    """Reverse `_split_into_parts`. What the parts do not hold is taken from `template`."""
 
     def members(kind: str) -> tuple[Any, ...]:
         return tuple(key[1] for key in state if key[0] == kind)
@@ -263,24 +262,15 @@ def _join_parts(state: _StateParts, template: StoredEvidence) -> StoredEvidence:
         for name, facts_by_item in items.items()
     }
     rebuilt = deployment_of(state["name",], {field: state["fact", field] for field in members("fact")}, listings, members("unattributed"))
+    rebuilt = derive_again(rebuilt).with_programs(members("programs"))
+    rebuilt = rebuilt._replace(parsed_phrases=members("words"), unclear_inputs=members("unsettled"))
+    rebuilt = rebuilt._replace(accepted=members("accepted"), unread_clauses=members("unchecked"))
+    waivers = tuple({waiver.clause: waiver for waiver in reversed(members("waivers"))}.values())
     reading = template.reading._replace(
-        deployment=derive_again(rebuilt)
-        .with_programs(members("programs"))
-        ._replace(
-            parsed_phrases=members("words"),
-            unclear_inputs=members("unsettled"),
-            accepted=members("accepted"),
-            unread_clauses=members("unchecked"),
-        ),
-        read=members("read"),
-        unread=members("unread"),
-        waivers=tuple({waiver.clause: waiver for waiver in reversed(members("waivers"))}.values()),
-        silent=members("silent"),
+        deployment=rebuilt, read=members("read"), unread=members("unread"), waivers=waivers, silent=members("silent")
     )
-    chosen_main = state.get(("chosen main",))
-    return template._replace(
-        reading=reading, marked_unknown=members("nobody_knows"), overruled=members("overruled"), chosen_main=chosen_main
-    )
+    unknown, chosen_main = members("nobody_knows"), state.get(("chosen main",))
+    return template._replace(reading=reading, marked_unknown=unknown, overruled=members("overruled"), chosen_main=chosen_main)
 
 
 def derive_again(deployment: Deployment) -> Deployment:

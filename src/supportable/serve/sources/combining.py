@@ -1,8 +1,7 @@
 """Combines the sources of a system into one set of facts.
 
 Two kinds of source are *live*: a row of an inventory export, and the report that a node sends about itself. Each is stored as it last
-arrived, and `combined` starts anew whenever one changes. So a fact that a source no longer has goes away. The sources rank as
-follows:
+arrived, and `combine_sources` starts anew whenever one changes. So a fact that a source no longer has goes away. The sources rank so:
 
 1. What people uploaded or stated wins. These are the stored facts that cite no live source (`without_live_facts`).
 2. A report wins over a row: if the export says RHEL 8 and the node reports RHEL 9, it is RHEL 9.
@@ -60,9 +59,8 @@ def combine_sources(evidence: StoredEvidence, live: LiveSources) -> StoredEviden
     by_people = without_live_facts(evidence)
     if not any(live):
         own_facts = by_people.reading.deployment
-        return with_deployment(
-            by_people, derive_again(own_facts)._replace(parsed_phrases=own_facts.parsed_phrases, collected=own_facts.collected)
-        )
+        derived = derive_again(own_facts)._replace(parsed_phrases=own_facts.parsed_phrases, collected=own_facts.collected)
+        return with_deployment(by_people, derived)
     live_facts = _without_marked_unknown(with_program_edits(_merge_live_sources(live), evidence), evidence)
     if live_facts.reading.deployment.facts or len(live_facts.reading.deployment.nodes) > 1:
         # The live sources show more than one machine's own facts, so "no cluster" is assumed no longer.
@@ -84,9 +82,8 @@ def overlay_evidence(upper: StoredEvidence, lower: StoredEvidence) -> StoredEvid
     """Return the facts of both, and those of `upper` where they differ."""
     top = upper.reading.deployment
     bottom = without_superseded_facts(lower, top).reading.deployment
-    deployment = update_deployment(bottom, top)._replace(
-        name=top.name, parsed_phrases=(*bottom.parsed_phrases, *top.parsed_phrases), collected=(*bottom.collected, *top.collected)
-    )
+    phrases, collected = (*bottom.parsed_phrases, *top.parsed_phrases), (*bottom.collected, *top.collected)
+    deployment = update_deployment(bottom, top)._replace(name=top.name, parsed_phrases=phrases, collected=collected)
     return with_deployment(_with_files_of(upper, lower), deployment)
 
 

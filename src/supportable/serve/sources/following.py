@@ -1,7 +1,7 @@
 """The background work that keeps saved deployments in step with inventory exports and with the age of their nodes' reports.
 
 For example, a new export changes a row that is a source of a deployment, and a task then updates that deployment's facts. There is no
-queue: `tasks` compares what deployments last took over with what is stored now, so a crash loses no work.
+queue: `list_tasks` compares what deployments last took over with what is stored now, so a crash loses no work.
 """
 
 from __future__ import annotations

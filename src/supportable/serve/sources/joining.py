@@ -97,8 +97,8 @@ def join_deployment(readings: DeploymentStore, deployment: str, other: str) -> S
     # keep a fact marked as unknown that the other states.
     upper = combining.make_room_for_source(set_older_aside(upper, lower), lower.reading.deployment)
     lower = combining.make_room_for_source(lower, upper.reading.deployment)
-    # 4. Only what people added is merged here; `with_live_sources` adds the live sources at the end. Where an uploaded report meets an entered
-    # fact, `weigh_by_date` decides by their dates, and returns the upper side as `sent` and the lower as `stored`.
+    # 4. Only what people added is merged here; `with_live_sources` adds the live sources at the end. Where an uploaded report meets an
+    # entered fact, `weigh_by_date` decides by their dates, and returns the upper side as `sent` and the lower as `stored`.
     upper, lower = combining.without_live_facts(upper), combining.without_live_facts(lower)
     weighed = weigh_by_date(upper.reading.deployment, lower.reading.deployment, entry_times)
     by_people = combining.overlay_evidence(combining.with_deployment(upper, weighed.sent), combining.with_deployment(lower, weighed.stored))

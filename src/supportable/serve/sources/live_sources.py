@@ -70,11 +70,9 @@ def with_live_sources(readings: DeploymentStore, stored: SavedDeployment, eviden
     return stored._replace(known=combining.combine_sources(evidence, load_live_sources(readings, stored.id)))
 
 
-def refresh(
-    readings: DeploymentStore, stored: SavedDeployment, evidence: StoredEvidence, *, how: SourceStep, by: str = ""
-) -> SavedDeployment:
+def refresh(readings: DeploymentStore, stored: SavedDeployment, known: StoredEvidence, *, how: SourceStep, by: str = "") -> SavedDeployment:
     """Write a reading after a live source has changed, unless every fact still has the same value from the same sources."""
-    new = with_live_sources(readings, stored, evidence)
+    new = with_live_sources(readings, stored, known)
     # A deployment counts as lost until a later step follows, so a source that returns is recorded even with the same facts.
     had_lost_its_sources = bool(joined.lost_at(readings.database, stored.id))
     if had_lost_its_sources or _is_worth_a_reading(stored.known, new.known):
@@ -119,9 +117,8 @@ def load_current_row(readings: DeploymentStore, part: JoinedPart) -> JoinedPart 
         return None
     if row["facts"] is None:
         return part._replace(missing=True)
-    return part._replace(
-        name=row["name"], owner=row["owner"], facts=row["facts"], export=row["export"], seen_at=row["seen_at"], missing=False
-    )
+    export, seen_at, name, owner, facts = row
+    return part._replace(name=name, owner=owner, facts=facts, export=export, seen_at=seen_at, missing=False)
 
 
 def follow_rows(readings: DeploymentStore, deployment: str) -> None:

@@ -1,7 +1,7 @@
 """Finds the systems that are the same cluster. A system is a saved deployment, or a row of an inventory export (a *fleet*).
 
 A *certain* match is joined without asking: a row with the node app1, and a deployment with the nodes app1 and app2. A probable match
-is only an `JoinOffer` to the user: both have a node app1, but in different domains. `compare_identities` tells the two apart. Systems that a user
+is only a `JoinOffer`: both have a node app1, but in different domains. `compare_identities` tells the two apart. Systems that a user
 has split or declined to join are "kept apart", and match no more.
 """
 
@@ -81,11 +81,8 @@ def system_of_report(database: Database, owner: str, node: str, identity: Cluste
     reporter = NamedSystem("", node, owner, "", "", identity._replace(nodes={node: "", **identity.nodes}))
     reporters_by_system: dict[str, list[str]] = {}
     for system in _list_sharing_a_node(database, reporter):
-        if (
-            system.deployment
-            and compare_identities(reporter.identity, system.identity)
-            and not has_other_domains(reporter.identity, system.identity)
-        ):
+        is_similar_deployment = system.deployment and compare_identities(reporter.identity, system.identity)
+        if is_similar_deployment and not has_other_domains(reporter.identity, system.identity):
             reporters_by_system[system.id] = list(reports.of_deployment(database, system.deployment))
             if node in reporters_by_system[system.id]:
                 return system

@@ -5,8 +5,7 @@ nothing, so web1 only claims a move. Once a report of db1 lists web1 too, it has
 
 A report that still fits the old cluster, such as one with a new cluster name or one more node, is no move.
 
-An `ClusterIdentity` is the name of the cluster and the nodes that a source gives. A *deployment* is a saved cluster, and only those of the
-node's owner are looked at.
+A *deployment* is a saved cluster, and only those of the node's owner are looked at.
 """
 
 from __future__ import annotations
@@ -99,9 +98,8 @@ def decide_membership(
     if is_confirmed and comparison.same_name:
         return Placement(Membership.STAYS)
     # "solo" with only web1 has no witness. The node has moved once web2 does not list it any more.
-    is_released = bool(peer_reports) and not any(
-        node in waiting_claims.get(other, identity).nodes for other, identity in peer_reports.items()
-    )
+    latest_of_peers = [waiting_claims.get(other, identity) for other, identity in peer_reports.items()]
+    is_released = bool(peer_reports) and not any(node in identity.nodes for identity in latest_of_peers)
     is_alone = is_released and not comparison.listed
     return Placement(Membership.MOVED if is_confirmed or is_alone else Membership.CLAIMS_MOVE)
 
@@ -112,21 +110,17 @@ def mentions_cluster(node: str, sent: ClusterIdentity) -> bool:
 
 
 def _compare(
-    old_cluster: ClusterIdentity,
-    previous: ClusterIdentity | None,
-    peer_reports: Mapping[str, ClusterIdentity],
-    node: str,
-    sent: ClusterIdentity,
+    old: ClusterIdentity, previous: ClusterIdentity | None, peer_reports: Mapping[str, ClusterIdentity], node: str, sent: ClusterIdentity
 ) -> _ClusterComparison:
-    """Compare `sent` with the deployment as a whole, the node's `previous` report, and the reports of the other nodes."""
-    identities = filter(None, (old_cluster, previous, *peer_reports.values()))
+    """Compare `sent` with the `old` deployment as a whole, the node's `previous` report, and the reports of the other nodes."""
+    identities = filter(None, (old, previous, *peer_reports.values()))
     # An inventory may call the cluster something else, so only a name from its own configuration counts.
     with_configured_name = [identity for identity in identities if identity.has_configured_name]
     old_names = {identity.cluster.casefold() for identity in with_configured_name if identity.cluster}
     same_name = sent.cluster.casefold() in old_names
     return _ClusterComparison(
         listed=sent.nodes.keys() - {node},
-        members=old_cluster.nodes.keys() - {node},
+        members=old.nodes.keys() - {node},
         reporters=set(peer_reports),
         same_name=same_name,
         other_name=bool(sent.cluster and old_names) and not same_name,

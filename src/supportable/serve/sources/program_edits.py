@@ -62,9 +62,8 @@ def drop_outdated_edits(evidence: StoredEvidence, restated_programs: Iterable[Pr
     """Return the state without the edits that are outdated, now that a live source has given these programs."""
     # A report does not speak for an export.
     subjects = {(identify_installation(program), is_exported(program.source)) for program in restated_programs}
-    outdated = [
-        entry for entry in evidence.overruled if (identify_installation(entry.program), is_exported(entry.program.source)) in subjects
-    ]
+    overruled = evidence.overruled
+    outdated = [entry for entry in overruled if (identify_installation(entry.program), is_exported(entry.program.source)) in subjects]
     replacements = {entry.replacement for entry in outdated}
     programs = [program for program in evidence.reading.deployment.programs if program not in replacements]
-    return with_programs(evidence, programs)._replace(overruled=tuple(entry for entry in evidence.overruled if entry not in outdated))
+    return with_programs(evidence, programs)._replace(overruled=tuple(entry for entry in overruled if entry not in outdated))

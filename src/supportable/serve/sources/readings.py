@@ -81,12 +81,9 @@ class DeploymentStore(NamedTuple):
         """Return the current facts of a deployment with the dates of the uploads that they cite, and of its nodes' last reports."""
         facts = evidence.reading.deployment
         reported = collection_dates.dates_of_reports(self.database, deployment)
-        records = (
-            *collection_dates.parse_stored_dates(collection_dates.dates_to_store(facts)),
-            *reported,
-            *collection_dates.parse_stored_losses(collection_dates.losses_to_store(facts)),
-        )
-        records = collection_dates.with_set_aside(records, collection_dates.set_aside_to_store(facts))
+        uploaded = collection_dates.parse_stored_dates(collection_dates.dates_to_store(facts))
+        losses = collection_dates.parse_stored_losses(collection_dates.losses_to_store(facts))
+        records = collection_dates.with_set_aside((*uploaded, *reported, *losses), collection_dates.set_aside_to_store(facts))
         return with_collected(evidence, collection_dates.with_machines(records, collection_dates.machines_to_store(facts)))
 
     def follow_join(self, deployment: str) -> str:

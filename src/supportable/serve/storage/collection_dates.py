@@ -3,10 +3,10 @@
 A `NodeReport` record describes one bundle or support archive. It is either an *upload*, which a person sent, or *live*: a report that a
 node sent itself. The records are stored in four parts, each with a function that writes it and one that reads it back:
 
-    dates_to_store      stored_dates     the date, and the *remedies*: what to do about items that the collector failed to get
-    losses_to_store     stored_losses    the *losses*: archives that could not be read to their end
-    set_aside_to_store  with_set_aside   the uploads that do not count in full, such as one that a newer upload replaced
-    machines_to_store   with_machines    host name, node id and addresses, which tell the nodes apart
+    dates_to_store      parse_stored_dates   the date, and the *remedies*: what to do about items that the collector failed to get
+    losses_to_store     parse_stored_losses  the *losses*: archives that could not be read to their end
+    set_aside_to_store  with_set_aside       the uploads that do not count in full, such as one that a newer upload replaced
+    machines_to_store   with_machines        host name, node id and addresses, which tell the nodes apart
 
 The date of a live report is not stored with the facts, because a report that changes no fact adds no step to the deployment's history.
 `dates_of_reports` reads it from the table of reports.

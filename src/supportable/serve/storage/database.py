@@ -62,11 +62,9 @@ class Database:
         return not isinstance(self._session, SqliteSession)
 
     def rows(self, query: str, *values: object) -> Sequence[Row]:
-        """Return all rows of a query."""
         return self._session.rows(query, to_storable(values))
 
     def row(self, query: str, *values: object) -> Row | None:
-        """Return the first row of a query."""
         return next(iter(self.rows(query, *values)), None)
 
     def each(self, query: str, *values: object) -> Iterator[Row]:

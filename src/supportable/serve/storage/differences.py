@@ -3,7 +3,7 @@
 `list_differences` finds the systems that arrived, left, or have another answer. The other functions turn that list into the record of
 changes, and into notifications. For example, a row that the latest export of a fleet lacks is a change of the kind `gone`.
 
-A `AnswerBasis` is what answers were computed from: facts, mapping, date and policies. A `AnswerSummary` is the stored part of an answer.
+An `AnswerBasis` is what answers were computed from: facts, mapping, date and policies.
 """
 
 from __future__ import annotations
@@ -76,7 +76,7 @@ def list_differences(
     def compare(
         old_answer: str, new_answer: str, same_row: bool
     ) -> tuple[AnswerSummary | None, AnswerSummary | None, str, tuple[str, str] | None]:
-        """Return the last four fields of a `AnswerDifference`."""
+        """Return the last four fields of an `AnswerDifference`."""
         was, now = summaries.get(old_answer), summaries.get(new_answer)
         if old_answer == new_answer:
             return was, now, causes.DAY, classify_change(was, now, days)

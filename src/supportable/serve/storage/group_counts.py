@@ -1,7 +1,7 @@
 """Counts the systems that a filter selects by *group*: Act now, Ends soon, Unknown or Fine.
 
-Systems with the same answer share one row `a` of `answers`, and the queries read those rows wherever the filter allows it. `counted`
-chooses the tables; its `weight` is the SQL for the number of systems that one row stands for.
+Systems with the same answer share one row `a` of `answers`, and the queries read those rows wherever the filter allows it.
+`tables_for_counting` chooses the tables; its `weight` is the SQL for the number of systems that one row stands for.
 """
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound

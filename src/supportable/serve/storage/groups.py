@@ -1,4 +1,4 @@
-"""The SQL that puts a stored answer `a` into its group. It must agree with `Summary.group`. The first that applies counts:
+"""The SQL that puts a stored answer `a` into its group. It must agree with `AnswerSummary.group`. The first that applies counts:
 
 1. Act now: the status is bad, however old the evidence is.
 2. Ends soon: the next end of support is not after `Cutoffs.soon`.

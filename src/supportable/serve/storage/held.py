@@ -29,9 +29,9 @@ class HoldReason(StrEnum):
 
 
 class HeldExport(NamedTuple):
-    """`name` is that of the file, `mapping` the one that was sent with it, and `looks` what its inspection found, as JSON.
+    """`name` is that of the file, `mapping` the one that was sent with it, and `inspection` what was found in it, as JSON.
 
-    Of an offered file, `looks` has the other fields of the form.
+    Of an offered file, `inspection` has the other fields of the form.
     """
 
     fleet: str

@@ -175,9 +175,8 @@ def _load_dispute(sides: Iterable[list[Any]]) -> Dispute:
 def check_size(lists: Iterable[int], size_bytes: int = 0) -> None:
     """Refuse a deployment that is too large. `lists` has the length of each of its lists, such as its nodes."""
     if size_bytes > BYTES_MAX or max(lists, default=0) > ITEMS_MAX:
-        message = (
-            f"a deployment in the console can have up to {ITEMS_MAX} nodes, changes or contracts, and {BYTES_MAX // 10**6} MB of facts"
-        )
+        megabytes = BYTES_MAX // 10**6
+        message = f"a deployment in the console can have up to {ITEMS_MAX} nodes, changes or contracts, and {megabytes} MB of facts"
         raise Refusal(413, message, "send one cluster at a time, or use `supportable check`; upload many clusters as a fleet")
 
 
@@ -196,11 +195,9 @@ def evidence_from_json(text: str) -> StoredEvidence:
     converted = (write_program(dict(phrase.values), phrase.source._replace(place=None)) for phrase in instances)
     deployment = deployment.with_programs((*deployment.programs, *converted))
     waivers = tuple(map(_load_waiver, plain["waivers"]))
-    collected = (
-        *collection_dates.parse_stored_dates(plain.get("collected", ())),
-        *collection_dates.parse_stored_losses(plain.get("lost", ())),
-    )
-    collected = collection_dates.with_set_aside(collected, plain.get("set_aside", ()))
+    dates = collection_dates.parse_stored_dates(plain.get("collected", ()))
+    losses = collection_dates.parse_stored_losses(plain.get("lost", ()))
+    collected = collection_dates.with_set_aside((*dates, *losses), plain.get("set_aside", ()))
     collected = collection_dates.with_machines(collected, plain.get("machines", {}))
     unsettled = (*deployment.unclear_inputs, *collection_dates.parse_configuration_losses(plain.get("lost", ())))
     outsiders, installed = _separate_installed(_load_observations(plain.get("outsiders", ())))

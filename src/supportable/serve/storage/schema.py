@@ -198,7 +198,6 @@ class SqlTable(NamedTuple):
 
     @property
     def query(self) -> str:
-        """The query for all its rows."""
         return f"SELECT {self.column_list()} FROM {self.sql_name}"  # noqa: S608 - quoted names
 
     def column_list(self, prefix: str = "") -> str:

@@ -1,8 +1,7 @@
 """`Selection`, a filter for systems, and the queries that list or count the systems that it selects.
 
 For example, `Selection(owners=("South",), name="db*")` selects the systems of the owner South whose names begin with "db".
-`systems` lists them, `statuses` and the `by_...` functions count them, and `choices` fills the menus of the filter. A system is a row of a
-fleet (an uploaded inventory) or a saved deployment. The queries use these tables, which `answers.py` describes:
+A system is a row of a fleet (an uploaded inventory) or a saved deployment. The queries use these tables, which `answers.py` describes:
 
     s  systems, or answer_owners in counts    a  answers, each shared by many systems    r  sources: fleets and deployments
     t  answer_terms, the values to filter by  n  system_names, of nodes and clusters     c  changes

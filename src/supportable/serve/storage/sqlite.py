@@ -105,9 +105,8 @@ class SqliteSession:
     def tables(self) -> list[SqlTable]:
         """Return all tables, each after those that it refers to."""
         names = [name for (name,) in self.rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'")]
-        parents = {
-            name: {row["table"] for row in self.rows(f"PRAGMA foreign_key_list({quote_identifier(name)})")} - {name} for name in names
-        }
+        foreign_keys = {name: self.rows(f"PRAGMA foreign_key_list({quote_identifier(name)})") for name in names}
+        parents = {name: {row["table"] for row in rows} - {name} for name, rows in foreign_keys.items()}
         return [
             SqlTable(name, tuple(row["name"] for row in self.rows(f"PRAGMA table_info({quote_identifier(name)})")))
             for name in TopologicalSorter(parents).static_order()

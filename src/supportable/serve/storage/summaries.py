@@ -75,7 +75,7 @@ _STORED_KEYS = (
     *("status", "headline", "conditions", "problems", "questions", "not_covered", "endings", "product", "system", "products"),
     *("nodes", "known", "has_doubt", "causes", "blind_spots", "may_lack_fixes", "asked_fields", "programs", "program_names"),
 )
-"""The keys in the JSON of a `AnswerSummary`, in the order of its fields."""
+"""The keys in the JSON of an `AnswerSummary`, in the order of its fields."""
 
 
 class StoredProblem(NamedTuple):
@@ -231,19 +231,10 @@ def listed_status(answer: Answer) -> str:
 
 def summarise_problem(problem: Problem, among: Iterable[Problem] = ()) -> StoredProblem:
     """Return the parts of a problem that a summary has. `among` are all problems of its answer."""
-    details = (
-        problem.clause,
-        problem.last_day,
-        problem.basis.value,
-        problem.without_nodes,
-        problem.fields,
-        problem.cause,
-        problem.node_count,
-    )
+    details = (problem.last_day, problem.basis.value, problem.without_nodes, problem.fields, problem.cause, problem.node_count)
     final = max(filter(problem.is_earlier_phase_of, among), key=lambda later: later.last_day, default=None)
-    return StoredProblem(
-        problem.status, problem.text, problem.fix, problem.unless, *details, summarise_problem(final).risk if final else ""
-    )
+    final_phase = summarise_problem(final).risk if final else ""
+    return StoredProblem(problem.status, problem.text, problem.fix, problem.unless, problem.clause, *details, final_phase)
 
 
 def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]) -> AnswerSummary:

@@ -207,13 +207,12 @@ def add_entry(call: Call, receipts: Sequence[str] | None) -> CaseFile:
             # This removes names and free text from all entries, so the stored notice of the last changes goes too.
             removal, erased = erasure.plan_erasure(case.log, ())
             replies.save_notice(call.database, case.id, receipt="", lines=())
-            return casework.erase_texts(
-                store, case, EraseTexts(event_body=erased, why=call["text"], by=by, when=at), at, removal, EntryDetails(call.who.person)
-            )
+            command = EraseTexts(event_body=erased, why=call["text"], by=by, when=at)
+            return casework.erase_texts(store, case, command, at, removal, EntryDetails(call.who.person))
         if reading is None:
             return _cache_case(call, casework.record_entries(store, case, [entries.command_of(call.given, when)], at, contents, beside))
         if kind != "trial":
-            # The case's own facts change, so it is judged again. What that changed is stored for `consequences`.
+            # The case's own facts change, so it is judged again. What that changed is stored for `describe_last_entry`.
             today = call.console.question()
             case, compared = evidence.add_evidence(
                 store, case, reading, at=at, when=when, by=by, today=today, entry_details=beside, contents=contents

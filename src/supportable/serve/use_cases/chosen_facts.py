@@ -1,10 +1,9 @@
 """Joins what was chosen in the drop-down lists of the form "Add a system" with the files and the text of the same form.
 
 Choosing "SQL Server 2022", "Windows Server 2022" and 2 nodes gives the same facts as a deployment file with these values. The text is
-read as words beside that file. Neither replaces a fact of the other: if the files or the text contradict a choice, the form is
-refused.
+read as words beside that file. Neither replaces a fact of the other: if the files or the text contradict a choice, the form is refused.
 
-The field `CLUSTER_SOFTWARE` is the cluster software. Its value "none" means a single server.
+As the value of `CLUSTER_SOFTWARE`, "none" means a single server.
 """
 
 from __future__ import annotations

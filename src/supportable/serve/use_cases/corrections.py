@@ -1,6 +1,6 @@
 """Applies a user's correction of one fact of a saved cluster. It replaces any value from files or earlier answers.
 
-`corrected(known, "cluster.name", {"cluster.name": "shop"}, item="")` renames the cluster, and with `None` as the value, the name
+`correct_fact(evidence, "cluster.name", {"cluster.name": "shop"}, item="")` renames the cluster, and with `None` as the value, the name
 becomes unknown. A field can also belong to a *listing*, such as "nodes". Then `item` says which node is meant.
 """
 

@@ -1,8 +1,7 @@
 """What a request can do with a saved *deployment*, which is one cluster or machine: create, load, update, delete and plan it.
 
 A deployment is a sequence of immutable *readings*, and the last one holds the current facts. Uploading files creates reading 1, and
-answering a question about it then writes reading 2. `how` is the word for such a step in the history: "uploaded", "answered" and so
-on.
+answering a question about it writes reading 2. `how` is the word for such a step in the history: "uploaded", "answered" and so on.
 
 The *answer* (is it supported?) is computed on request, so it follows the date and new policies. Each reading also stores the answer
 at the time, for the history. A `Call` is the request, with its inputs (`given`), its sender (`who`) and the database.

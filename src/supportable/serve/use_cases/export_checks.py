@@ -1,6 +1,6 @@
 """Decides whether a newer inventory export may replace the one that a fleet has. An export job that fails often writes a file all the same.
 
-An export is `SuspectExport` if it cannot be read, has no systems or far fewer (79 after 100), or has lost most values of a column.
+An export is suspect if it cannot be read, has no systems or far fewer (79 after 100), or has lost most values of a column.
 """
 
 from __future__ import annotations
@@ -75,7 +75,7 @@ def suspect_if_refused(reason: HoldReason) -> Iterator[None]:
 
 
 def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *, current: StoredFleet) -> None:
-    """Read the new files of a fleet, and raise `SuspectExport` if they hold far less than the `current` ones. `uploads` are files by digest."""
+    """Raise `SuspectExport` if the new files of a fleet hold far less than the `current` ones. `uploads` are files by digest."""
     with suspect_if_refused(HoldReason.UNREADABLE):
         size = _measure_export(call, fleet, uploads)
     count = size.systems
@@ -84,9 +84,8 @@ def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *,
     if not count:
         raise SuspectExport(HoldReason.EMPTY, [ErrorDetail(f"the export has no systems, and the fleet has {number(before)}")])
     if is_much_smaller(before, count):
-        raise SuspectExport(
-            HoldReason.SMALLER, [ErrorDetail(f"the export has only {many(count, 'system')}, and the fleet has {number(before)}")]
-        )
+        message = f"the export has only {many(count, 'system')}, and the fleet has {number(before)}"
+        raise SuspectExport(HoldReason.SMALLER, [ErrorDetail(message)])
     try:
         with suspect_if_refused(HoldReason.UNREADABLE):
             earlier = _measure_export(call, current, {})

@@ -97,11 +97,8 @@ def fact_groups(deployment: Deployment, *, is_saved: bool) -> dict[str, list[Fac
         groups.setdefault(group, []).extend(_build_rows(deployment, field, {"": deployment.facts[field]}, is_saved=is_saved))
     for name, listing in deployment.listings.items():
         form = FactForm(question_about(name, deployment), str(len(listing.items))) if name == "nodes" else None
-        rows = [
-            FactRow(
-                name, label(name), listing_in_words(listing), (), _classify_origin(listing.sources), "", _list_files(listing.sources), form
-            )
-        ]
+        origin, files = _classify_origin(listing.sources), _list_files(listing.sources)
+        rows = [FactRow(name, label(name), listing_in_words(listing), (), origin, "", files, form)]
         for field in sort_field_names({field for item in listing.items for field in item.facts}):
             fact_by_item = {item.name: item.facts[field] for item in listing.items if field in item.facts}
             rows += _build_rows(deployment, field, fact_by_item, is_saved=is_saved)

@@ -189,9 +189,8 @@ def _hold(call: Call, fleet: Fleet, suspect: SuspectExport, *, mapping: str, ins
     """Store a suspect export for a later decision, and add to `suspect` what to do next. This commits, because the request then fails."""
     uploads, person = _uploads(call), call.who.person
     name = " and ".join(upload.path.name for upload in uploads.values())
-    export = HeldExport(
-        fleet.id, token_hex(8), clock.now(), person, name, suspect.reason, suspect.explanation, mapping, json.dumps(inspection)
-    )
+    found = json.dumps(inspection)
+    export = HeldExport(fleet.id, token_hex(8), clock.now(), person, name, suspect.reason, suspect.explanation, mapping, found)
     files = [(role, upload.path, upload.digest) for role, upload in uploads.items()] if export.can_be_confirmed else []
     call.database.begin()
     load(call)  # it may have been deleted meanwhile

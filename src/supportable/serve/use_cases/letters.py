@@ -42,8 +42,7 @@ def as_file(case: CaseFile, choice: LetterChoice, letter: Letter | None, form: s
     """Return a letter as a download."""
     if letter is None:
         raise Refusal(409, "no such letter is due", " ".join(choice.not_yet))
-    reply = download(LETTER_FORMATS[form].write(letter), f"{case.id}-{letter.due.kind}.{LETTER_FORMATS[form].ending}")
-    reply.headers["content-type"] = LETTER_FORMATS[form].media + (
-        "; charset=utf-8" if LETTER_FORMATS[form].media.startswith("text/") else ""
-    )
+    file_format = LETTER_FORMATS[form]
+    reply = download(file_format.write(letter), f"{case.id}-{letter.due.kind}.{file_format.ending}")
+    reply.headers["content-type"] = file_format.media + ("; charset=utf-8" if file_format.media.startswith("text/") else "")
     return reply

@@ -100,7 +100,6 @@ def _find_entries(field: str, release: object) -> list[DatedRelease]:
 
 
 def _is_in_support(entry: DatedRelease, today: str) -> bool:
-    """Whether a release is out and its support has not ended."""
     # Vendors name their ends differently. Without one that is called "support", the earliest counts.
     ends = [entry.ends["support"]] if "support" in entry.ends else list(entry.ends.values())
     if not ends or entry.out > today:

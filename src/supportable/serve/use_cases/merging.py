@@ -4,8 +4,7 @@
 - `apply_answers` sets the values that a user gave, such as `{"cluster.name": "shop"}`.
 - `prepare_edit` and `apply_edit` let a user edit the facts as a deployment file, which is YAML.
 
-A deployment also keeps the phrases that a user typed (`words`). One without `fields` was not recognised. Each way says which of them
-stay.
+A deployment also keeps the phrases that a user typed. One without `values` was not recognised. Each way says which of them stay.
 """
 
 from __future__ import annotations
@@ -201,8 +200,8 @@ def prepare_edit(evidence: StoredEvidence, file: str) -> str:
 def apply_edit(old: StoredEvidence, edited: StoredEvidence, *, text: str) -> StoredEvidence:
     """Replace the facts with those of an edited deployment file. An unchanged fact keeps its source.
 
-    Anything that the file does not show is preserved: waivers, lists other than nodes, disputed
-    facts, whether a list is partial, and the programs that are only installed or mentioned.
+    Anything that the file does not show is preserved: waivers, lists other than nodes, disputed facts, whether a list is partial, and the
+    programs that are only installed or mentioned.
     """
     before = old.reading.deployment
     after = edited.reading.deployment
@@ -216,7 +215,7 @@ def apply_edit(old: StoredEvidence, edited: StoredEvidence, *, text: str) -> Sto
     unrecognised = [words for words in before.parsed_phrases if not words.values]
     not_deleted = [words for words in unrecognised if _UNRECOGNISED_PREFIX + words.typed in text]
 
-    # The file shows the doubts about typed words (those with `might`), but not those about evidence that was missed. These are kept.
+    # The file shows doubts about typed words (with `possible_values`), but not those about evidence that was missed. These are kept.
     missed = [record for record in before.unclear_inputs if not record.possible_values]
 
     deployment = before.with_own_facts(_keep_sources(before.facts, after.facts))

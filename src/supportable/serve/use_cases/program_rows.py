@@ -35,7 +35,6 @@ class ProgramRow(NamedTuple):
 
     @property
     def files(self) -> list[Source]:
-        """Those of its sources that are files."""
         return [source for source in self.sources if source.file != USER_INPUT]
 
 

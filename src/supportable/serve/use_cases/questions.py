@@ -1,8 +1,7 @@
 """The inputs of a question about a system, on a page and in the API, and the handling of answers to follow-up questions.
 
 If a fact is missing, the user is asked for it. The reply can be a choice, typed text, or the pasted output of a command. Each becomes
-`Answers`: values by field, such as `{"nodes": 2}`, where `None` means that nobody knows. A `Choice` is a text with the facts that it
-sets.
+`Answers`: values by field, such as `{"nodes": 2}`, where `None` means that nobody knows. A `Choice` is a text with the facts that it sets.
 """
 
 from __future__ import annotations

@@ -42,7 +42,6 @@ def _event_id(day: str, text: str) -> str:
 
 
 def _make_event(call: Call, end: Tally, chosen: Selection) -> CalendarEntry:
-    """Return an end of support with its first systems, the link to all of them, and reminders."""
     query = {**systems.filter_of(call), "ends": end.day, "ending": end.text}
     link = own_origin(call.request, call.console.settings) + address("systems", **query)
     named_systems = selection.list_systems(call.database, affected_by(chosen, end), limit=SYSTEMS_NAMED)

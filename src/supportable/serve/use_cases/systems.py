@@ -1,7 +1,7 @@
 """One list of all *systems*, which are the saved deployments and the rows of inventory exports (*fleets*).
 
-`FILTER` declares the inputs that narrow the list, such as `owner` or `ends=2027-01`, and `selected` turns them into a `Selection`,
-which `storage/selection.py` looks up. The other functions page through the list, or act on the one system in the request's address.
+`FILTER` declares the inputs that narrow the list, such as `owner` or `ends=2027-01`, and `make_selection` turns them into a
+`Selection`, which `storage/selection.py` looks up. The rest pages through the list, or acts on the one system in the request's address.
 """
 
 from __future__ import annotations
@@ -100,9 +100,8 @@ def make_selection(call: Call, filters: Mapping[str, Any] | None = None) -> Sele
     if seen not in ("", OVERDUE, CURRENT):
         # "30d" becomes the moment 30 days ago.
         seen = clock.now(-timedelta(days=int(seen.removesuffix("d"))))
-    return Selection(
-        owners=owners, statuses=statuses, ids=id_list, days=days, seen=seen, cutoffs=current_cutoffs(call.console.settings), **given
-    )
+    cutoffs = current_cutoffs(call.console.settings)
+    return Selection(owners=owners, statuses=statuses, ids=id_list, days=days, seen=seen, cutoffs=cutoffs, **given)
 
 
 def select_deployments(call: Call) -> Selection:

@@ -1,7 +1,7 @@
 """Remembers the target of a text such as "upgrade RHEL 8 to 9" when it is saved as a deployment, for that deployment's plan.
 
 The deployment is today's system, with RHEL 8. The target is no fact, so the whole text is stored as one more of the deployment's
-typed phrases (`words`), marked by the source `_REQUEST`. `find_request` reads it again when a plan is made.
+`parsed_phrases`, marked by the source `_REQUEST`. `find_request` reads it again when a plan is made.
 """
 
 from __future__ import annotations

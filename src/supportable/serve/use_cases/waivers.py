@@ -30,9 +30,8 @@ def with_waiver(call: Call, evidence: StoredEvidence) -> StoredEvidence:
     policies, name = call.console.policies, call["clause"]
     clause = policies.clause(name) if name in policies.pack_of else None
     if clause is None or clause["kind"] != "requirement":
-        raise with_problems(
-            422, [ErrorDetail(f"`{name}` is not a requirement of any policy", Place("/clause"), "use the rule id of a reported problem")]
-        )
+        hint = "use the rule id of a reported problem"
+        raise with_problems(422, [ErrorDetail(f"`{name}` is not a requirement of any policy", Place("/clause"), hint)])
     if call["until"] < call["granted"]:
         raise with_problems(422, [ErrorDetail("the waiver ends before it was granted", Place("/until"), "check both dates")])
     # The last day gets the offset that the server's time zone has on that evening, as in "2027-03-31+02:00".

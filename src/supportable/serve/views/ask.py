@@ -48,15 +48,8 @@ def _home_page(call: Call) -> Response:
         # Move the reply into `answers`, so that the URL has one form for all of them.
         return _go_to_question(call, _make_advice(call).answers)
     values = _values_of_answer(call) if has_question else {"advice": None, "overview": overview(call)}
-    return show(
-        call,
-        "ask",
-        examples=EXAMPLES,
-        as_of=questions.AS_OF,
-        save_fields=(deployments.NAME, deployments.owner_field(call)),
-        given=call.given,
-        **values,
-    )
+    save_fields = (deployments.NAME, deployments.owner_field(call))
+    return show(call, "ask", examples=EXAMPLES, as_of=questions.AS_OF, save_fields=save_fields, given=call.given, **values)
 
 
 def _go_to_question(call: Call, answers: Answers) -> Response:
@@ -102,14 +95,8 @@ def _advise_on_demand(call: Call, advice: Advice) -> dict[str, Any]:
     question = call.console.advisor.question(advice.answer.as_of, clock.today())
     packs = call.console.advisor.packs(question)
     try:
-        demand_advice = advise(
-            read_description(asked_demand.words, question),
-            asked_demand.demand,
-            question,
-            packs,
-            component=asked_demand.component,
-            issuer=asked_demand.issuer,
-        )
+        reading = read_description(asked_demand.words, question)
+        demand_advice = advise(reading, asked_demand.demand, question, packs, component=asked_demand.component, issuer=asked_demand.issuer)
     except SupportableError:
         return {}
     if not demand_advice.reply:
@@ -128,9 +115,8 @@ def _show_again(call: Call) -> Response:
 
 def _read_output(call: Call) -> Response:
     """Read pasted command output as the reply to a follow-up question."""
-    advice = call.console.advisor.ask(
-        call["words"], answers=questions.answers_of(call.given), as_of=call["as_of"] or None, rule=call["rule"] or None
-    )
+    earlier = questions.answers_of(call.given)
+    advice = call.console.advisor.ask(call["words"], answers=earlier, as_of=call["as_of"] or None, rule=call["rule"] or None)
     answers = questions.with_later_answers(advice.answers, read_sent_output(call, advice).require_answers())
     return _go_to_question(call, answers)
 

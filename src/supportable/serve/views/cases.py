@@ -3,7 +3,7 @@
 A case is a log of entries about one issue of a saved deployment. The policy of one vendor (the *issuer*) says what each party must do
 next. A *component* is a third-party product that may be the cause; a case with several is shown for one of them at a time.
 
-A route's `back` shows a page again after an error. `call.given` is then empty, so such pages read it with `get`.
+A route's `show_again` shows a page again after an error. `call.given` is then empty, so such pages read it with `get`.
 """
 
 from __future__ import annotations
@@ -95,18 +95,8 @@ def _list_page(call: Call) -> Response:
     given = {"show": "mine", "page": 1, "find": "", **call.given}
     chooser = _DEPLOYMENT._replace(label="Affected deployment", choices=deployments.visible_names(call))
     owner = [deployments.owner_field(call)] if call.who.acting("write").owners else []
-    return show(
-        call,
-        "cases",
-        owner=owner,
-        lists=lists,
-        names=_SHOW.choices,
-        given=given,
-        today=today,
-        chooser=chooser,
-        described=_WORDS,
-        exported=cases.EXPORTED_CASE,
-    )
+    forms = {"owner": owner, "chooser": chooser, "described": _WORDS, "exported": cases.EXPORTED_CASE}
+    return show(call, "cases", lists=lists, names=_SHOW.choices, given=given, today=today, **forms)
 
 
 def _start_with_saved(call: Call) -> Response:
@@ -157,7 +147,6 @@ def _component_in_links(case: CaseFile) -> str:
 
 
 def _component_summary(view: CaseFile) -> str:
-    """Return a one-line summary of what is recorded about a component."""
     state = view.ledger.state
     parts = [_CAUSE[state.attribution], _REMOVAL.get(state.removal_stage), _REPRODUCTION.get(state.test_without)]
     if (actions.PROVIDER, view.component.referral) in state.done:
@@ -252,17 +241,8 @@ def _letter_page(call: Call) -> Response:
     shown = _component_in_links(case)
     if letter and shown:
         shown = letter.due.component.id
-    return show(
-        call,
-        "case_letter",
-        case=case,
-        shown=shown,
-        overall_of=overall_of,
-        choice=choice,
-        letter=letter,
-        people=letters.PEOPLE,
-        forms=LETTER_FORMATS,
-    )
+    letter_values = {"choice": choice, "letter": letter, "people": letters.PEOPLE, "forms": LETTER_FORMATS}
+    return show(call, "case_letter", case=case, shown=shown, overall_of=overall_of, **letter_values)
 
 
 def _download_ticket(call: Call) -> Response:

@@ -4,7 +4,7 @@
 (in URLs, a `reading`). Such a form redirects to its tab with `?saved=NUMBER`, or `?saved=nothing`, so that the tab can say what changed.
 
 `stored.known` is what is known after a step, and its `reading` has the facts and the files that they came from.
-A route's `back` shows a page again after an error. `call.given` is then empty, so such pages read it with `get`.
+A route's `show_again` shows a page again after an error. `call.given` is then empty, so such pages read it with `get`.
 """
 
 from __future__ import annotations
@@ -73,12 +73,8 @@ _WRITTEN = Input(
 
 
 def _upload_page(call: Call) -> Response:
-    return show(
-        call,
-        "evidence",
-        lists=list_inputs(clock.today()),
-        fields=(_DESCRIPTION, FILES, NAME._replace(help="Leave it empty to take the name from the facts."), deployments.owner_field(call)),
-    )
+    name = NAME._replace(help="Leave it empty to take the name from the facts.")
+    return show(call, "evidence", lists=list_inputs(clock.today()), fields=(_DESCRIPTION, FILES, name, deployments.owner_field(call)))
 
 
 def _create(call: Call) -> Response:
@@ -100,9 +96,8 @@ def _page_asked_for(call: Call, stored: SavedDeployment) -> Response | None:
         return go_to("deployments", stored.id, "change", planned="\n".join(asked.changes))
     if asked.demand:
         demand = asked.demand
-        return go_to(
-            "advice", deployment=stored.id, demand=demand.demand, words=demand.words, component=demand.component, issuer=demand.issuer
-        )
+        query = {"demand": demand.demand, "words": demand.words, "component": demand.component, "issuer": demand.issuer}
+        return go_to("advice", deployment=stored.id, **query)
     if asked.has_unclear_demand:
         return go_to("advice", deployment=stored.id)
     if asked.day:
@@ -121,10 +116,9 @@ def frame_values(call: Call, stored: SavedDeployment) -> dict[str, Any]:
         group = Group.UNKNOWN if current.group is Group.FINE else current.group
         bad_news = "" if group is Group.UNKNOWN else f". By its last facts: {current.headline}"
         current = current._replace(headline=f"Current state unknown{bad_news}", group=group)
-    elif current.group is Group.FINE and (
-        overdue := describe_overdue(call.database, call.console.settings, AnswerSource(deployment=stored.id))
-    ):
-        current = current._replace(headline=f"{overdue}. By its last facts: {current.headline}", group=Group.UNKNOWN)
+    elif current.group is Group.FINE:
+        if overdue := describe_overdue(call.database, call.console.settings, AnswerSource(deployment=stored.id)):
+            current = current._replace(headline=f"{overdue}. By its last facts: {current.headline}", group=Group.UNKNOWN)
     # The template tells three cases apart: `None` after no form, `False` if a form changed nothing, and else the new step.
     saved: object = False if call.sent.get("saved") == _NOTHING else None
     if call.sent.get("saved") == str(stored.number) and not call.refused:
@@ -214,7 +208,6 @@ def _step_handler(write: Callable[[Call], SavedDeployment], tab: str = "") -> Ha
 
 
 def _show_tab_again(call: Call) -> Response:
-    """Show the tab of a form again after an error."""
     back = call.sent.get("back")
     return _TABS[back](call) if isinstance(back, str) and back in _TABS else _deployment_page(call)
 
@@ -336,14 +329,8 @@ def _change_tab(call: Call) -> Response:
 
 def _timeline_tab(call: Call) -> Response:
     stored = deployments.load(call)
-    return show_report(
-        call,
-        None if call.refused else deployments.timeline(call, stored),
-        template="deployment_frame",
-        name=f"{stored.id}-timeline",
-        options=(),
-        **frame_values(call, stored),
-    )
+    report = None if call.refused else deployments.timeline(call, stored)
+    return show_report(call, report, template="deployment_frame", name=f"{stored.id}-timeline", options=(), **frame_values(call, stored))
 
 
 def _report_tab(call: Call) -> Response:
@@ -359,53 +346,40 @@ _TABS: dict[str, Handler] = {"evidence": _evidence_tab, "plan": _plan_tab, "hist
 _FULL = Input("full", "Include the outcome of every rule", "flag")
 _BACK = Input("back", "Tab", choices=label_choices(list(_TABS)))
 _update = _step_handler(deployments.update)
-_DEPLOYMENT_PATH = "/deployments/{deployment}"
+_PATH = "/deployments/{deployment}"
 _MORE_EVIDENCE = (FILES, PASTED, *ADDING_INPUTS)
 ROUTES = (
     Route("GET /evidence", _upload_page),
     Route(
         "POST /evidence", _create, (*PRODUCT_LISTS, NODE_COUNT, FILES, PASTED, NAME, OWNER), body_max=EVIDENCE_MAX, show_again=_upload_page
     ),
-    Route(f"GET {_DEPLOYMENT_PATH}", _deployment_page),
+    Route(f"GET {_PATH}", _deployment_page),
     Route(
-        f"POST {_DEPLOYMENT_PATH}",
+        f"POST {_PATH}",
         _update,
         (ANSWERS, *TICK_BOXES, FREE_TEXT_ANSWER, FIELD, VALUE, OUTPUT, ITEM, _READING, _BACK),
         show_again=_show_tab_again,
     ),
-    Route(f"POST {_DEPLOYMENT_PATH}/undo", _step_handler(steps.undo), (steps.STEP, _BACK), show_again=_show_tab_again),
+    Route(f"POST {_PATH}/undo", _step_handler(steps.undo), (steps.STEP, _BACK), show_again=_show_tab_again),
+    Route(f"POST {_PATH}/settle", _step_handler(deployments.settle), (deployments.WINNING_SIDE, _READING), show_again=_show_tab_again),
+    Route(f"POST {_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *_MERGING), show_again=_show_other_deployment),
+    Route(f"GET {_PATH}/evidence", _evidence_tab, (_READING,)),
+    Route(f"POST {_PATH}/evidence", _update, _MORE_EVIDENCE, body_max=EVIDENCE_MAX, show_again=_evidence_tab),
+    Route(f"POST {_PATH}/programs", _step_handler(programs.edit, "evidence"), programs.FORM, show_again=_evidence_tab),
+    Route(f"GET {_PATH}/history", _history_tab, (PAGE,)),
+    Route(f"GET {_PATH}/waivers", _waivers_tab),
+    Route(f"POST {_PATH}/waivers", _update, _MORE_EVIDENCE, show_again=_waivers_tab),
     Route(
-        f"POST {_DEPLOYMENT_PATH}/settle",
-        _step_handler(deployments.settle),
-        (deployments.WINNING_SIDE, _READING),
-        show_again=_show_tab_again,
+        f"POST {_PATH}/waivers/new", _step_handler(steps.add_waiver, "waivers"), (waivers.CLAUSE, *waivers.FORM), show_again=_waivers_tab
     ),
-    Route(f"POST {_DEPLOYMENT_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *_MERGING), show_again=_show_other_deployment),
-    Route(f"GET {_DEPLOYMENT_PATH}/evidence", _evidence_tab, (_READING,)),
-    Route(f"POST {_DEPLOYMENT_PATH}/evidence", _update, _MORE_EVIDENCE, body_max=EVIDENCE_MAX, show_again=_evidence_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/programs", _step_handler(programs.edit, "evidence"), programs.FORM, show_again=_evidence_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/history", _history_tab, (PAGE,)),
-    Route(f"GET {_DEPLOYMENT_PATH}/waivers", _waivers_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/waivers", _update, _MORE_EVIDENCE, show_again=_waivers_tab),
-    Route(
-        f"POST {_DEPLOYMENT_PATH}/waivers/new",
-        _step_handler(steps.add_waiver, "waivers"),
-        (waivers.CLAUSE, *waivers.FORM),
-        show_again=_waivers_tab,
-    ),
-    Route(
-        f"GET {_DEPLOYMENT_PATH}/waiver-request",
-        _download_waiver_request,
-        (Input("clause", "Rule", required=True),),
-        show_again=_waivers_tab,
-    ),
-    Route(f"GET {_DEPLOYMENT_PATH}/edit", _edit_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/edit", _step_handler(_save_edit), (_WRITTEN, _READING), show_again=_edit_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/name", _update, (NAME,), show_again=_edit_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/owner", _set_owner, (OWNER,), show_again=_edit_tab),
-    Route(f"POST {_DEPLOYMENT_PATH}/delete", _delete, (CONFIRM_DELETION,), show_again=_edit_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/plan", _plan_tab, (*PLAN_OPTIONS, SAVE_FORMAT), show_again=_plan_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/change", _change_tab, (PLANNED,), show_again=_change_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/timeline", _timeline_tab, (SAVE_FORMAT,), show_again=_timeline_tab),
-    Route(f"GET {_DEPLOYMENT_PATH}/report", _report_tab, (SAVE_FORMAT, _FULL)),
+    Route(f"GET {_PATH}/waiver-request", _download_waiver_request, (Input("clause", "Rule", required=True),), show_again=_waivers_tab),
+    Route(f"GET {_PATH}/edit", _edit_tab),
+    Route(f"POST {_PATH}/edit", _step_handler(_save_edit), (_WRITTEN, _READING), show_again=_edit_tab),
+    Route(f"POST {_PATH}/name", _update, (NAME,), show_again=_edit_tab),
+    Route(f"POST {_PATH}/owner", _set_owner, (OWNER,), show_again=_edit_tab),
+    Route(f"POST {_PATH}/delete", _delete, (CONFIRM_DELETION,), show_again=_edit_tab),
+    Route(f"GET {_PATH}/plan", _plan_tab, (*PLAN_OPTIONS, SAVE_FORMAT), show_again=_plan_tab),
+    Route(f"GET {_PATH}/change", _change_tab, (PLANNED,), show_again=_change_tab),
+    Route(f"GET {_PATH}/timeline", _timeline_tab, (SAVE_FORMAT,), show_again=_timeline_tab),
+    Route(f"GET {_PATH}/report", _report_tab, (SAVE_FORMAT, _FULL)),
 )

@@ -66,15 +66,8 @@ def _mapping_page(call: Call) -> Response:
     if choices := list_choices(fleet.mapping):
         return show(call, "fleet_mapping_choice", fleet=fleet, choices=choices, state=_fingerprint(fleet))
     text = MAPPING._replace(default=fleet.mapping)
-    return show(
-        call,
-        "fleet_mapping",
-        fleet=fleet,
-        settings=list_mapping_fields(fleet),
-        preview=preview_of(fleet),
-        state=_fingerprint(fleet),
-        text=text,
-    )
+    settings, preview = list_mapping_fields(fleet), preview_of(fleet)
+    return show(call, "fleet_mapping", fleet=fleet, settings=settings, preview=preview, state=_fingerprint(fleet), text=text)
 
 
 def _save_mapping(call: Call) -> Response:

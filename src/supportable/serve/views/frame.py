@@ -135,9 +135,8 @@ def static_file(name: str) -> bytes:
     folder = Path(__file__).parent / "static"
     if name != "console.css":
         return (folder / name).read_bytes()
-    shared = "".join(
-        _templates().get_template(template).render() for template in ("formatting/style.css.jinja", "formatting/checklist.css.jinja")
-    )
+    shared_sheets = ("formatting/style.css.jinja", "formatting/checklist.css.jinja")
+    shared = "".join(_templates().get_template(template).render() for template in shared_sheets)
     return shared.encode() + b"".join((folder / file).read_bytes() for file in (name, "facts.css", "systems.css"))
 
 

@@ -8,9 +8,9 @@ A fleet is an inventory export, and its *mapping* is YAML that says how to read 
       Server: nodes.name                  # This column gives a field,
       OS: {names: operating-systems}      # and this one has names to look up in a table.
 
-`list_mapping_fields` makes the form's fields from the current mapping, the export's columns, and the *proposal*: the mapping that was guessed from
-the export. `updated_mapping` rewrites only the values that the user changed, so settings that the form cannot show are preserved.
-Comments are lost.
+`list_mapping_fields` makes the form's fields from the current mapping, the export's columns, and the *proposal*: the mapping that was
+guessed from the export. `updated_mapping` rewrites only the values that the user changed, so settings that the form cannot show are
+preserved. Comments are lost.
 """
 
 from __future__ import annotations

@@ -1,8 +1,8 @@
 """Summarises a selection of systems for the home page, a fleet's page and the calendar (`system_parts.html.jinja`).
 
-There are two diagrams: `chart` puts the coming ends of support on a time axis, and `weeks` has a stacked column for each week of the
-trend. A *group* says how urgent a system is, from "act now" to "fine". A *tally* counts the systems that share something, such as an
-end of support or an *owner* (a customer or team). A *standing* has today's counts by group, and those of earlier weeks.
+There are two diagrams: `chart` puts the coming ends of support on a time axis, and `list_week_columns` stacks a column for each week
+of the trend. A *group* says how urgent a system is, from "act now" to "fine". A *tally* counts the systems that share something, such as
+an end of support or an *owner* (a customer or team). A *standing* has today's counts by group, and those of earlier weeks.
 """
 
 from __future__ import annotations

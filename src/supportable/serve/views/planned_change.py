@@ -55,13 +55,12 @@ def comparison_values(advisor: Advisor, question: PolicyQuery, reading: Reading,
         return {"planned": PLANNED, "comparison": None}
     # Plans run only in worker processes, which can be stopped.
     comparison = compare_change(reading, changes, question, lambda query, _: advisor.packs(query), with_plan=False).comparison
+    states = (("Before", comparison.before), ("After", comparison.after))
     return {
         "planned": PLANNED,
         "comparison": comparison,
         "effect": {"headline": words.headline(comparison), "note": words.effect_note(comparison), "tone": _TONES[comparison.effect]},
-        "states": [
-            (title, answer, describe_stack(answer)) for title, answer in (("Before", comparison.before), ("After", comparison.after))
-        ],
+        "states": [(title, answer, describe_stack(answer)) for title, answer in states],
         "understood": words.changes_in_words(comparison),
         "way": list(words.way_sections(comparison)),
         "end": words.end_of_support(comparison),

@@ -30,9 +30,8 @@ def plan_page(call: Call, filters: Mapping[str, Any], **about: Any) -> Response:
     is_planning = can_plan and lines is None
     values["working"] = is_checking or is_planning
     values["progress"] = plans.begin_plan(call, chosen) if is_planning else ""
-    reply = show(
-        call, "plan", lines=lines, filters=filters, filter_labels=describe_filters(filters, values["fleet_names"]), **values, **about
-    )
+    filter_labels = describe_filters(filters, values["fleet_names"])
+    reply = show(call, "plan", lines=lines, filters=filters, filter_labels=filter_labels, **values, **about)
     if values["working"]:
         reply.status_code, reply.headers["refresh"] = 202, "1"
     return reply

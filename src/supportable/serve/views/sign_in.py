@@ -74,8 +74,7 @@ def show_refusal(settings: Settings, request: Request, refusal: Refusal) -> Resp
             path, query = request.scope["raw_path"], request.scope["query_string"]
             target = b"?".join(part for part in (path, query) if part)
             link = address("sign-in", next=target.decode("latin-1"))
-            # Not a redirect: after a form, the content security policy would block one that leads
-            # to another site.
+            # Not a redirect: after a form, the content security policy would block one that leads to another site.
             headers["refresh"] = f"0; url={link}"
     # Without a role, the Account page with its button is refused too.
     who, has_session = request.state.who, cookie_name(request, settings) in request.cookies

@@ -159,17 +159,8 @@ def _changes_page(call: Call) -> Response:
     last_id = "".join(systems.from_cursor(call["after"], 1))
     rows = changes.list_changes(call.database, chosen, after=last_id, limit=ROWS_PER_PAGE + 1)
     following = encode_texts(rows[ROWS_PER_PAGE - 1].id) if len(rows) > ROWS_PER_PAGE else ""
-    filter_labels = describe_filters(filters, values["fleet_names"])
-    return show(
-        call,
-        "changes",
-        rows=rows[:ROWS_PER_PAGE],
-        following=following,
-        later=bool(call["after"]),
-        filters=filters,
-        filter_labels=filter_labels,
-        **values,
-    )
+    values |= {"filters": filters, "filter_labels": describe_filters(filters, values["fleet_names"])}
+    return show(call, "changes", rows=rows[:ROWS_PER_PAGE], following=following, later=bool(call["after"]), **values)
 
 
 def _calendar_page(call: Call) -> Response:

@@ -105,9 +105,8 @@ class _LimitedReceiver:
         if count > self._bytes_max:
             await self._discard_rest()
             size = f"{self._bytes_max // MB} MB" if self._bytes_max >= MB else f"{self._bytes_max // 1000} KB"
-            raise Refusal(
-                413, f"the request is larger than {size}", "send less at once, or use the `supportable` command, which has higher limits"
-            )
+            hint = "send less at once, or use the `supportable` command, which has higher limits"
+            raise Refusal(413, f"the request is larger than {size}", hint)
 
     async def receive(self) -> Message:
         await self._check_size(self._bytes_declared)

@@ -69,7 +69,6 @@ class Call:
         self.audit_entries.append((kind, detail))
 
     def cases(self) -> closing[CaseStore]:
-        """Open the case store."""
         return closing(open_cases(self.console.folder.cases))
 
     @contextmanager
@@ -95,7 +94,7 @@ Handler = Callable[[Call], Response]
 
 
 class Route(NamedTuple):
-    """An endpoint. `at` is its method and path, such as `GET /cases/{case}`."""
+    """A handler with its `endpoint`: a method and a path, such as `GET /cases/{case}`."""
 
     endpoint: str
     handler: Handler

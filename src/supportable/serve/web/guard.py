@@ -93,9 +93,8 @@ def authorise(database: Database, who: Requester, route: Route, parts: Mapping[s
     if not who.grants:
         raise people.no_role()
     if not who.key_allows(route.right):
-        raise Refusal(
-            403, f"this needs a token that may `{route.right}`", f"`supportable serve token NAME --may {route.right}` creates one"
-        )
+        hint = f"`supportable serve token NAME --may {route.right}` creates one"
+        raise Refusal(403, f"this needs a token that may `{route.right}`", hint)
     if not who.can(route.right):
         needed = next((role for role, rights in ROLES.items() if route.right in rights), ADMINISTRATOR)
         raise Refusal(403, f"this needs the {needed} role, and yours is {who.role}", "ask an administrator of this server")

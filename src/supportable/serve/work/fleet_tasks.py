@@ -132,11 +132,7 @@ def inspect_export(upload: Path, sheet: str | None = None, *, will_use_proposal:
         proposed = propose_mapping(inventory)
         if will_use_proposal and inventory.missing_headers:
             refuse_untitled_columns(inventory, read_mapping(proposed, MAPPING))
-        return {
-            "proposed": proposed,
-            "columns": _list_samples(inventory, proposed),
-            "previews": cluster_previews(inventory, proposed),
-        }
+        return {"proposed": proposed, "columns": _list_samples(inventory, proposed), "previews": cluster_previews(inventory, proposed)}
 
 
 def _list_samples(inventory: Inventory, proposed: str) -> dict[str, list[str]]:

@@ -1,8 +1,7 @@
 """The tasks that the server runs in a worker process (`workers.py`) for one deployment (a cluster or machine) or one support case.
 
-The `read_...` tasks parse untrusted input, and most others return a `ReportTexts`. A `Reading` is the facts that were read of a deployment, and
-a `PolicyQuery` says by which policies and for which date to judge them. Each task may start a new process, so each imports only what it
-needs.
+The `read_...` tasks parse untrusted input, and most others return `ReportTexts`. A `Reading` is the facts that were read of a deployment.
+Each task may start a new process, so each imports only what it needs.
 """
 
 from __future__ import annotations
