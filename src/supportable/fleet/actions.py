@@ -208,7 +208,6 @@ def _is_on_hosts_of_guest(task: FirstTask) -> bool:
 
 
 def _merge_into_action(works: Sequence[_ConfigurationTask]) -> Action:
-    """Add up the configurations that have the same task."""
     tasks = [work.task for work in works]
     reasons, awaited_releases = Counter[str](), Counter[str]()
     due_now = hours = 0

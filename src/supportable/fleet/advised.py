@@ -24,6 +24,5 @@ class AdvisedNote(str):
 def split_advice(notes: Iterable[str]) -> tuple[list[str], list[str]]:
     """Return all notes without their advice, for the first page, and those that have advice, for a later one."""
     notes = list(notes)
-    return [note.fact if isinstance(note, AdvisedNote) else note for note in notes], [
-        note for note in notes if isinstance(note, AdvisedNote)
-    ]
+    facts = [note.fact if isinstance(note, AdvisedNote) else note for note in notes]
+    return facts, [note for note in notes if isinstance(note, AdvisedNote)]

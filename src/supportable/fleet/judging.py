@@ -400,17 +400,16 @@ def refuse_to_overwrite_inventory(fleet: MappedFleet | NormalFleet, output: str 
     files = fleet.files if isinstance(fleet, NormalFleet) else [source.place.file for source in fleet.inventory.sources]
     for file in files:
         if Path(file).exists() and Path(file).samefile(output):
-            raise UsageError(
-                f"`{output}` is part of the inventory and would be overwritten", hint="specify another file; nothing was written"
-            )
+            hint = "specify another file; nothing was written"
+            raise UsageError(f"`{output}` is part of the inventory and would be overwritten", hint=hint)
 
 
 def render(result: FleetCheck, form: str, width: int, full: bool = False, *, colour: bool = False, plan: str = "") -> str:
     """Render the summary as text, JSON or HTML. Only text uses `full`, `colour`, and the command that makes the `plan`."""
     if form == "text":
-        from supportable.fleet.reports import text as fleet_text
+        from supportable.fleet.reports import text
 
-        return fleet_text.render_check(result, width, full, colour=colour, plan=plan)
+        return text.render_check(result, width, full, colour=colour, plan=plan)
     if form == "json":
         from supportable.fleet.reports import json
 

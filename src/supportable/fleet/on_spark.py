@@ -109,9 +109,8 @@ def check_fleet(
         texts_by_clause = clause_texts(issuers, packs_with_topics)
         batches = _read_batches(asked, frame, local_file, each_answer=answers is not None)
         report = report or report_of_normal(deployments, asked.inventory)
-        collector, end_counter = _compute_answers(
-            asked, compiled, answer_writer.record_names(batches), session, list_each=answers is not None
-        )
+        batches = answer_writer.record_names(batches)
+        collector, end_counter = _compute_answers(asked, compiled, batches, session, list_each=answers is not None)
         if collector is not None:
             collector.answers(on_progress)
             answer_writer.write(collector, bool(report.left_out))

@@ -193,7 +193,7 @@ def _describe_lost_facts(before: Answer, after: Answer, lost_fields: list[str]) 
 
 
 def change_between(before: Answer | None, after: Answer | None) -> tuple[str, str] | None:
-    """Return how an answer's status or problems changed (one of `ANSWER_CHANGE_KINDS`) and why, or `None` if they did not. The first case wins."""
+    """Return how the status or problems changed (one of `ANSWER_CHANGE_KINDS`) and why, or `None` if not. The first case wins."""
     if before is None or after is None:
         only_answer = after or before
         assert only_answer is not None

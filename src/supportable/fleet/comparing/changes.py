@@ -43,7 +43,7 @@ def split_by_cause(states: Mapping[Combination, State]) -> Shares:
 
 
 def classify_level_change(before: tuple[str, str], after: tuple[str, str]) -> str | None:
-    """Return how a deployment changed (one of `KINDS`), or `None` if it did not.
+    """Return how a deployment changed (one of `LEVEL_CHANGE_KINDS`), or `None` if it did not.
 
     A state is the worst and best level, equal if decided, or else `"silent"` (no rule applies) or `NOT_THERE` twice. The best possible
     level decides: if it drops, support is lost regardless of what else is unknown.

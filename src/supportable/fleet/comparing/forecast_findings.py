@@ -45,10 +45,7 @@ def with_findings(
 
         return change_date._replace(falls_because=tuple(reason._replace(finding=finding(reason)) for reason in change_date.falls_because))
 
-    return tuple(
-        forecast._replace(turns=tuple(add_findings(forecast.issuer, change_date) for change_date in forecast.turns))
-        for forecast in forecasts
-    )
+    return tuple(forecast._replace(turns=tuple(add_findings(forecast.issuer, turn) for turn in forecast.turns)) for forecast in forecasts)
 
 
 def _find_deployments(keys: set[str], batches: Iterable[Any]) -> dict[str, Deployment]:

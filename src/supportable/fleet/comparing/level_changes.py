@@ -77,10 +77,9 @@ def rank_reasons(reasons: Iterable[ClauseReason]) -> tuple[ClauseReason, ...]:
     """Return one reason for each clause, that with the most deployments first."""
     reason_by_clause: dict[str, ClauseReason] = {}
     for reason in reasons:
-        earlier_reason = reason_by_clause.get(reason.clause)
-        reason_by_clause[reason.clause] = (
-            reason if earlier_reason is None else earlier_reason._replace(deployments=earlier_reason.deployments + reason.deployments)
-        )
+        earlier = reason_by_clause.get(reason.clause)
+        total = reason if earlier is None else earlier._replace(deployments=earlier.deployments + reason.deployments)
+        reason_by_clause[reason.clause] = total
     return tuple(sorted(reason_by_clause.values(), key=lambda reason: (-reason.deployments, reason.clause)))
 
 

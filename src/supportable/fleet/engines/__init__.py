@@ -1,7 +1,7 @@
 """Engines that evaluate a whole fleet. Each module needs optional libraries and is imported only when used.
 
-Rows arrive in Arrow batches, one row per deployment (`fleet/rows/normal_form.py`). Start with `tables.py`, which evaluates all rules for a batch, or
-with `answers.py`, which gives each row the answer of `check`.
+Rows arrive in Arrow batches, one row per deployment (`fleet/rows/normal_form.py`). Start with `tables.py`, which evaluates all rules for a
+batch, or with `answers.py`, which gives each row the answer of `check`.
 """
 
 from supportable.errors import UsageError

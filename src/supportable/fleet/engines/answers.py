@@ -112,9 +112,8 @@ class AnswerCollector:
             return None
         self._digester = self._digester or RowDigester([pack.pack for pack in self._packs], possible_topics(batch.schema))
         digests, first_rows, digest_of_row = numpy.unique(self._digester.digest_rows(batch), return_index=True, return_inverse=True)
-        indices = numpy.asarray(
-            [self._index_by_digest.setdefault(digest, len(self._index_by_digest)) for digest in digests.tolist()], numpy.int64
-        )
+        numbers = [self._index_by_digest.setdefault(digest, len(self._index_by_digest)) for digest in digests.tolist()]
+        indices = numpy.asarray(numbers, numpy.int64)
         if len(self._index_by_digest) > self._different_max:
             self.too_many = True
             self._reset()

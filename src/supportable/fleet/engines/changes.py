@@ -56,7 +56,7 @@ def state_word(state: int) -> str:
 
 
 class SideRows(NamedTuple):
-    """The results for rows at one moment. `clauses` are those in effect, `ends` the worst and best levels, `there` the rows that exist."""
+    """The results for rows at one moment. `clauses` are those in effect, `levels` the worst and best, `exists` the rows on this side."""
 
     masks: ClauseMasks
     clauses: Words
@@ -68,28 +68,18 @@ class SideRows(NamedTuple):
 def side_of(moment_tables: MomentTables, moment: int, masks: ClauseMasks, there: NDArray[np.bool_] | None = None) -> SideRows:
     """Return one side of a comparison."""
     at_moment = moment_tables.moments[moment]
-    ends = level_range_at(at_moment, masks)
-    row_exists = np.ones(len(ends.best), bool) if there is None else there
-    return SideRows(
-        masks=masks,
-        clauses=at_moment.clauses,
-        levels=ends,
-        exists=row_exists,
-        states=np.where(row_exists, states_of(ends), np.uint8(MISSING_STATE)),
-    )
+    levels = level_range_at(at_moment, masks)
+    exists = np.ones(len(levels.best), bool) if there is None else there
+    states = np.where(exists, states_of(levels), np.uint8(MISSING_STATE))
+    return SideRows(masks=masks, clauses=at_moment.clauses, levels=levels, exists=exists, states=states)
 
 
 def select_rows(side: SideRows, rows: NDArray[np.intp]) -> SideRows:
     """Return some rows of a side."""
-    return SideRows(
-        masks=ClauseMasks(*(words[:, rows] for words in side.masks)),
-        clauses=side.clauses,
-        levels=LevelRange(
-            applies=side.levels.applies[rows], covered=side.levels.covered[rows], worst=side.levels.worst[rows], best=side.levels.best[rows]
-        ),
-        exists=side.exists[rows],
-        states=side.states[rows],
-    )
+    masks = ClauseMasks(*(words[:, rows] for words in side.masks))
+    applies, covered, worst, best = side.levels
+    levels = LevelRange(applies[rows], covered[rows], worst[rows], best[rows])
+    return SideRows(masks=masks, clauses=side.clauses, levels=levels, exists=side.exists[rows], states=side.states[rows])
 
 
 class ResponsibleClauses:
@@ -113,9 +103,8 @@ class ResponsibleClauses:
         # The best level depends on the clauses that failed, and the worst on all that may fail.
         responsible = self._explain_move(before.levels.best, after.levels.best, failed_before, failed_after)
         responsible |= self._explain_move(before.levels.worst, after.levels.worst, may_fail_before, may_fail_after)
-        applies_before, applies_after = [
-            self._by_clause_id(_unpack_flags(side.masks.surely, side.clauses, len(self.caps))) for side in (before, after)
-        ]
+        applies_before = self._by_clause_id(_unpack_flags(before.masks.surely, before.clauses, len(self.caps)))
+        applies_after = self._by_clause_id(_unpack_flags(after.masks.surely, after.clauses, len(self.caps)))
         # Where no clause moved a level, name those that began or ceased to apply.
         unexplained = ~responsible.any(axis=1)
         responsible[unexplained] = (applies_before ^ applies_after)[unexplained]
@@ -138,9 +127,8 @@ class ResponsibleClauses:
 
     def _find_clauses_against(self, side: SideRows) -> tuple[NDArray[np.bool_], NDArray[np.bool_]]:
         """Return the clauses that definitely count against a row, and those that may."""
-        failed, unknown, harmless = (
-            _unpack_flags(words, side.clauses, len(self.caps)) for words in (side.masks.failed, side.masks.unknown, side.masks.harmless)
-        )
+        masks = side.masks.failed, side.masks.unknown, side.masks.harmless
+        failed, unknown, harmless = (_unpack_flags(words, side.clauses, len(self.caps)) for words in masks)
         # As in `level_range_at`, a harmless clause (one that holds if it applies) counts only while no requirement definitely applies.
         return failed, failed | unknown | (harmless & ~side.levels.applies[:, None])
 

@@ -1,8 +1,8 @@
 """Encode a column of facts as small numbers, which index the lookup tables of `lookup.py`.
 
-Values that no rule tells apart form a *class* (`policy/engine/value_classes.py`), and a cell's *code* is the number of its class. If the only
-test of a field is "service pack at least 2", the column 0, 1, 2, 9, NULL becomes 1, 1, 2, 2, 0. A code has 8 bits, or 16 for more than 256
-classes. NULL means unknown, unless the column `FIELD|absent` says that there is known to be no value.
+Values that no rule tells apart form a *class* (`policy/engine/value_classes.py`), and a cell's *code* is the number of its class. If the
+only test of a field is "service pack at least 2", the column 0, 1, 2, 9, NULL becomes 1, 1, 2, 2, 0. A code has 8 bits, or 16 for more than
+256 classes. NULL means unknown, unless the column `FIELD|absent` says that there is known to be no value.
 
 The data under a NULL in an Arrow array is arbitrary, so every code is masked by validity.
 """
@@ -68,9 +68,8 @@ def _raw_values(array: Any, kind: Any) -> NDArray[Any]:
 
 
 def _wrong_type(name: str, actual_type: Any, kind: str) -> EngineError:
-    return EngineError(
-        f"column `{name}` holds `{actual_type}`, not {_TYPE_IN_WORDS.get(kind, 'text')}", hint="convert it to the type of the field"
-    )
+    message = f"column `{name}` holds `{actual_type}`, not {_TYPE_IN_WORDS.get(kind, 'text')}"
+    return EngineError(message, hint="convert it to the type of the field")
 
 
 class ClassCoder:
@@ -126,9 +125,8 @@ class ClassCoder:
             if not pa.types.is_boolean(array.type):
                 raise _wrong_type(self.classes.field, array.type, self.kind)
             no, yes = self.classes.other, self.classes.named[True]
-            codes: Codes = np.where(
-                unpack_bitmap(array.buffers()[1], array.offset, len(array)).view(np.bool_), self.type(yes), self.type(no)
-            )
+            is_true = unpack_bitmap(array.buffers()[1], array.offset, len(array)).view(np.bool_)
+            codes: Codes = np.where(is_true, self.type(yes), self.type(no))
             return codes
         return self._encode_texts(array)
 
@@ -222,7 +220,6 @@ class ValueNumberer:
             order_key = FIELDS[self.field].order_key
             keys = [None if value is None else order_key(value) for value in values]
         number_by_key: dict[object, int] = {}
-        numbers = [
-            0 if value is None else number_by_key.setdefault(key, len(number_by_key) + 2) for value, key in zip(values, keys, strict=True)
-        ]
+        pairs = zip(values, keys, strict=True)
+        numbers = [0 if value is None else number_by_key.setdefault(key, len(number_by_key) + 2) for value, key in pairs]
         return np.array(numbers or [0], np.uint32)

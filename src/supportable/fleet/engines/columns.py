@@ -140,7 +140,7 @@ class FactColumns:
 
 
 class FactBatch(NamedTuple):
-    """The columns of the deployments (`whole`) and of their nodes, if any. The nodes of row N lie between the offsets N and N + 1."""
+    """The columns of the deployments and of their nodes, if any. The nodes of row N lie between the offsets N and N + 1."""
 
     deployments: FactColumns
     nodes: FactColumns | None

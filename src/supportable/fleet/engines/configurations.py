@@ -85,13 +85,8 @@ class ConfigurationCollector:
         labels: list[Any] = next((column.to_pylist() for name, column in columns.items() if name.endswith(LABEL_SUFFIX)), [None] * rows)
         doubts = columns[DOUBTS].to_pylist() if DOUBTS in columns else [None] * rows
         for index in range(rows):
-            row_signature = b"".join(
-                [
-                    deployment_codes[index].tobytes(),
-                    *(ordered.parts[index] for ordered in ordered_listings.values()),
-                    (doubts[index] or "").encode(),
-                ]
-            )
+            listing_parts = [ordered.parts[index] for ordered in ordered_listings.values()]
+            row_signature = b"".join([deployment_codes[index].tobytes(), *listing_parts, (doubts[index] or "").encode()])
             number = self.numbers.setdefault(row_signature, len(self.numbers))
             places = {name: ordered.order[ordered.starts[index] : ordered.starts[index + 1]] for name, ordered in ordered_listings.items()}
             if number == len(self.counts):
@@ -105,9 +100,8 @@ class ConfigurationCollector:
             if labels[index] is not None:
                 self.groups[number][labels[index]] += 1
             for name, ordered in ordered_listings.items():
-                names[name].append(
-                    [ordered.names[place] or placeholder_name(place - ordered.starts[index] + 1) for place in places[name].tolist()]
-                )
+                start = ordered.starts[index]
+                names[name].append([ordered.names[place] or placeholder_name(place - start + 1) for place in places[name].tolist()])
         return RowConfigurations(numbers, names)
 
     def _add_configuration(self, row: dict[str, Any], places: Mapping[str, NDArray[np.int64]]) -> None:
@@ -174,9 +168,8 @@ class ConfigurationCollector:
             for index, (count, complete) in enumerate(sizes)
         ]
         name_column = items.columns.get("name")
-        return _OrderedListing(
-            parts=parts, starts=starts, order=order, names=name_column.to_pylist() if name_column is not None else [None] * total
-        )
+        names = name_column.to_pylist() if name_column is not None else [None] * total
+        return _OrderedListing(parts=parts, starts=starts, order=order, names=names)
 
 
 def _fields_of(listing: str | None, fields: Iterable[str]) -> tuple[str, ...]:
@@ -186,9 +179,6 @@ def _fields_of(listing: str | None, fields: Iterable[str]) -> tuple[str, ...]:
 
 def reorder_items(listing: Listing, name: str, order: list[int]) -> Listing:
     """Reorder the items of a listing and name them by position, so that no message mentions a particular node."""
-    return listing._replace(
-        items=tuple(
-            listing.items[place]._replace(name=placeholder_name(index) if name == "nodes" else f"{name} {index}")
-            for index, place in enumerate(order, 1)
-        )
-    )
+    names = [placeholder_name(index) if name == "nodes" else f"{name} {index}" for index in range(1, len(order) + 1)]
+    items = (listing.items[place]._replace(name=new_name) for place, new_name in zip(order, names, strict=True))
+    return listing._replace(items=tuple(items))

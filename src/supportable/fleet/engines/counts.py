@@ -1,7 +1,8 @@
 """Turn the counts of an `IssuerJudge`, which judges a fleet by one vendor's rules, into a table and back.
 
-Each Spark partition sends such a table (`counts_to_table`). Rows that are equal in the `MERGE_KEY` columns can be merged in any order, by summing
-`count` and keeping the example with the least key. `load_counts` loads the result into a judge as if it had evaluated the whole fleet.
+Each Spark partition sends such a table (`counts_to_table`). Rows that are equal in the `MERGE_KEY` columns can be merged in any order, by
+summing `count` and keeping the example with the least key. `load_counts` loads the result into a judge as if it had evaluated the whole
+fleet.
 """
 
 from __future__ import annotations

@@ -18,7 +18,6 @@ from typing import Any
 import numpy as np
 import pyarrow as pa
 import pyarrow.compute as pc
-from numpy.typing import NDArray
 
 from supportable.facts import derived
 from supportable.facts.builds import NODE_BUILD, PREVIEW, VERSION, BuildLookup, build_numbers
@@ -28,7 +27,7 @@ from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, UNSPECIFIC_UPGRA
 from supportable.facts.scopes import fits
 from supportable.facts.topic_fields import topic_definitions
 from supportable.fleet.engines.codes import mask_true
-from supportable.fleet.engines.columns import FactBatch, FactColumns, as_array, as_flags
+from supportable.fleet.engines.columns import FactBatch, FactColumns, Flags, as_array, as_flags
 from supportable.fleet.engines.topics import add_fields_of_topics, mark_unused
 from supportable.fleet.rows.normal_form import absent_column, complete_column, topics_among
 
@@ -37,11 +36,8 @@ _UPGRADED = [field for fields in FIELDS_OF_LAYER.values() for field in fields]
 
 def input_columns() -> set[str]:
     """Return the columns from which facts can be derived."""
-    fields = {field for rule in derived.derivation_rules() for field, _ in rule.when} | {
-        derived.IS_HOST.field,
-        *NODE_LEVEL_FIELDS,
-        *NODE_LEVEL_FIELDS.values(),
-    }
+    fields = {field for rule in derived.derivation_rules() for field, _ in rule.when}
+    fields |= {derived.IS_HOST.field, *NODE_LEVEL_FIELDS, *NODE_LEVEL_FIELDS.values()}
     fields |= {ROLLING_UPGRADE, *_UPGRADED}
     for definition in topic_definitions().values():
         fields |= {definition.topic, *(setting.field for setting in definition.values_if_used)}
@@ -119,9 +115,8 @@ def _name_upgraded_layers(rows: FactBatch) -> None:
     for values, count in zip(deployment_values, node_counts, strict=True):
         layers.append([*list_differing_layers(values, list(islice(node_values, count)))])
     for rule in derived.list_signs_of_layers():
-        matching_rows = reduce(
-            np.logical_and, [rows.some(field, test) for field, test in rule.when if field != ROLLING_UPGRADE], names_no_layer
-        )
+        conditions_met = [rows.some(field, test) for field, test in rule.when if field != ROLLING_UPGRADE]
+        matching_rows = reduce(np.logical_and, conditions_met, names_no_layer)
         for row in np.flatnonzero(matching_rows[names_no_layer]):
             layers[row].append(rule.value)
     rows.deployments.replace(ROLLING_UPGRADE, list(map(value_for_layers, layers)), names_no_layer)
@@ -177,9 +172,7 @@ def _apply_rule(rule: derived.DerivationRule, rows: FactBatch) -> bool:
     return target.add(rule.field, value, selected)
 
 
-def _add_name_length(
-    rule: derived.DerivationRule, name_length: derived.NameLength, rows: FactBatch, selected_rows: NDArray[np.bool_]
-) -> bool:
+def _add_name_length(rule: derived.DerivationRule, name_length: derived.NameLength, rows: FactBatch, selected_rows: Flags) -> bool:
     """Give each selected row the length of the name in `name_length.field`, if that is above the rule's limit."""
     # The column must exist even if no row gets a value.
     has_added = rows.deployments.add(rule.field, 0, np.zeros_like(selected_rows))
@@ -193,7 +186,7 @@ def _add_name_length(
     return has_added
 
 
-def _add_quotient(rule: derived.DerivationRule, fields: derived.Quotient, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_quotient(rule: derived.DerivationRule, fields: derived.Quotient, rows: FactBatch, selected_rows: Flags) -> bool:
     """Give each selected row the quotient of its two numbers, if they have one."""
     unknown = pa.nulls(rows.deployments.rows, pa.int64())
     mask = pa.array(selected_rows)
@@ -203,7 +196,7 @@ def _add_quotient(rule: derived.DerivationRule, fields: derived.Quotient, rows: 
     return rows.deployments.add(rule.field, column, as_flags(column.is_valid()))
 
 
-def _add_value_of_build(rule: derived.DerivationRule, lookup: BuildLookup, rows: FactBatch, selected_rows: NDArray[np.bool_]) -> bool:
+def _add_value_of_build(rule: derived.DerivationRule, lookup: BuildLookup, rows: FactBatch, selected_rows: Flags) -> bool:
     """Give each selected row the value, such as the service pack, that a table of builds has for the row's oldest build.
 
     Builds are visited oldest first, and a row is settled by the first that it has. A node's build does not count if the application's

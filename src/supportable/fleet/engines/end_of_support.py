@@ -95,9 +95,8 @@ class EndOfSupportCounter:
             keys += batch.column(normal_form.KEY).take(rows[: ROWS_MAX - len(keys)]).to_pylist()
             if label is not None:
                 groups = pc.value_counts(batch.column(label).take(rows)).to_pylist()
-                self._groups.setdefault(end_date, Counter()).update(
-                    {group["values"]: group["counts"] for group in groups if group["values"]}
-                )
+                counts = {group["values"]: group["counts"] for group in groups if group["values"]}
+                self._groups.setdefault(end_date, Counter()).update(counts)
 
     def list_coming_ends(self, answers: Iterable[tuple[Answer, DeploymentGroup]], until: str | None = None) -> tuple[EndOfSupport, ...]:
         """Return the upcoming ends of support, earliest first, optionally up to a date.
@@ -124,19 +123,11 @@ class EndOfSupportCounter:
 
     def list_past_ends(self) -> tuple[ProblemCount, ...]:
         """Return the life cycles that have ended, worst and most frequent first."""
-        problem_counts = [
-            ProblemCount(
-                problem.status,
-                problem.text,
-                problem.fix,
-                self._counts[problem],
-                tuple(self._keys[problem]),
-                rank_counts(self._groups.get(problem, {})),
-                problem.unless,
-            )
-            for problem in self._counts
-            if isinstance(problem, Problem)
-        ]
+        problem_counts = []
+        for problem, count in self._counts.items():
+            if isinstance(problem, Problem):
+                keys, owners = tuple(self._keys[problem]), rank_counts(self._groups.get(problem, {}))
+                problem_counts.append(ProblemCount(problem.status, problem.text, problem.fix, count, keys, owners, problem.unless))
         return tuple(sorted(problem_counts, key=lambda problem: (STATUSES.index(problem.status), -problem.deployments, problem.text)))
 
     def _ends_by_row(self, table: Any, fields: Sequence[str], rows: int) -> Iterator[tuple[End, Any]]:
@@ -169,17 +160,11 @@ class EndOfSupportCounter:
         if not len(members):
             return
         rows = parents[members]
-        columns = {
-            name: batch.column(name).take(rows)
-            for name in batch.schema.names
-            if name.partition("|")[0] in (WORKLOAD_PRODUCT, *self._deployment_fields)
-        }
-        columns |= {
-            part.name: items.field(part.name).take(members) for part in items.type if part.name.partition("|")[0] in CLUSTER_FIELD_OF
-        }
-        for end_date, indices in self._ends_by_row(
-            pyarrow.record_batch(columns), [WORKLOAD_PRODUCT, *self._deployment_fields, *CLUSTER_FIELD_OF], len(members)
-        ):
+        fields = [WORKLOAD_PRODUCT, *self._deployment_fields]
+        columns = {name: batch.column(name).take(rows) for name in batch.schema.names if name.partition("|")[0] in fields}
+        node_columns = [part.name for part in items.type if part.name.partition("|")[0] in CLUSTER_FIELD_OF]
+        columns |= {name: items.field(name).take(members) for name in node_columns}
+        for end_date, indices in self._ends_by_row(pyarrow.record_batch(columns), [*fields, *CLUSTER_FIELD_OF], len(members)):
             yield end_date, rows[indices]
 
     def _look_up_ends(self, facts: dict[str, Any], *, is_of_node: bool) -> list[End]:

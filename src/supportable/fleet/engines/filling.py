@@ -1,7 +1,7 @@
 """Fill in one unknown field for many rows, to test whether knowing it would decide their level of support (`patterns.py`).
 
-`FillableRows.filled(rows, "nodes.virtual", True)` returns those rows as they would be if each node that does not say so were virtual. Known values
-stay. A *listing* is a list in a row, such as `nodes`, and an *item* is one member.
+`FillableRows.filled(rows, "nodes.virtual", True)` returns those rows as they would be if each node that does not say so were virtual. Known
+values stay. A *listing* is a list in a row, such as `nodes`, and an *item* is one member.
 
 A listing without known items gets one unknown item, as in `verdict/judge.py`, because knowing the items is useless without knowing their
 facts.

@@ -56,7 +56,7 @@ class IssuerCounts(NamedTuple):
     deciding_alone: Counter[str]
     """For each field, the undecided rows that knowing only this field would decide."""
     searched: int
-    """The undecided rows that were examined for `alone`."""
+    """The undecided rows that were examined for `deciding_alone`."""
     groups: Mapping[str, Mapping[str | None, Counter[int]]]
     """Counts by state for each value of each grouping column."""
 

@@ -340,9 +340,8 @@ class InputScope:
                 return self._add_input(JoinCodes(tuple(self._derive_any_row(half, inputs) for half in halves), least=False), 3)
             states = distinct_states.view(np.uint8).reshape(len(distinct_states), states.shape[1])
             step_inputs, strides = ((column,), (1,)) if state_input is None else ((state_input, column), (size, 1))
-            state_input = self._add_input(
-                TableCodes(step_inputs, strides, state_numbers.reshape(-1).astype(smallest_type(len(states)))), len(states)
-            )
+            table = state_numbers.reshape(-1).astype(smallest_type(len(states)))
+            state_input = self._add_input(TableCodes(step_inputs, strides, table), len(states))
         assert state_input is not None
         # The truth of a final state: 1 if any row is not false (the even bits), plus 1 if any is true (the odd bits).
         flags = np.unpackbits(states, axis=1)[:, : 2 * len(rows)]

@@ -84,8 +84,8 @@ class _Inputs(NamedTuple):
 class UndecidedPatterns:
     """Collects the undecided rows of a fleet by pattern.
 
-    First call `note` for each batch, or `add` for patterns from elsewhere. Then `alone` finds the single deciding fields of all patterns,
-    and `search` a smallest set of deciding facts for the most frequent ones.
+    First call `note` for each batch, or `add` for patterns from elsewhere. Then `count_deciding_fields` finds the single deciding fields
+    of all patterns, and `search` a smallest set of deciding facts for the most frequent ones.
     """
 
     def __init__(
@@ -125,9 +125,8 @@ class UndecidedPatterns:
         # The examples of all patterns stay in memory, and Spark sends them to the driver, so they hold only what is read.
         undecided = batch.select([name for name in batch.schema.names if name in self.columns]).take(pa.array(undecided_rows))
         first_of_new_patterns: list[int] = []
-        for at, (open_clauses, pattern) in enumerate(
-            self._make_patterns(undecided, self._flag_open_clauses(masks, levels, undecided_rows))
-        ):
+        open_flags = self._flag_open_clauses(masks, levels, undecided_rows)
+        for at, (open_clauses, pattern) in enumerate(self._make_patterns(undecided, open_flags)):
             number = self.numbers.get(pattern)
             if number is None and len(self.counts) < PATTERNS_AT_MOST:
                 number = self.numbers[pattern] = len(self.counts)
@@ -248,9 +247,8 @@ class UndecidedPatterns:
                     candidate_patterns = candidate_patterns[is_settled(examples.filled(candidate_patterns, field, value))]
             if field in LISTINGS or FIELDS[field].listing is not None:
                 # So far all items were given the same value; the slow search also tries nodes that differ from each other.
-                candidate_patterns = np.array(
-                    [number for number in candidate_patterns.tolist() if self._decides_alone(number, field, remainders)], np.intp
-                )
+                numbers = [number for number in candidate_patterns.tolist() if self._decides_alone(number, field, remainders)]
+                candidate_patterns = np.array(numbers, np.intp)
             if len(candidate_patterns):
                 rows_by_field[field] += int(rows_by_pattern[candidate_patterns].sum())
         return SingleDecidingFields(rows_by_field, int(rows_by_pattern.sum()))

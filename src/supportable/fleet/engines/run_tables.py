@@ -1,7 +1,7 @@
 """Run the lookup tables of `lookup.py` over an Arrow batch of a fleet, giving the truth of every formula (condition) for each row.
 
-A `LookupLayer` has steps, each of which computes an array of small codes, and tables that the codes index. The result has 64-bit *words* for each
-row: first those with a "not false" bit for each formula, then those with a "true" bit. An unknown formula has only the first.
+A `LookupLayer` has steps, each of which computes an array of small codes, and tables that the codes index. The result has 64-bit *words*
+for each row: first those with a "not false" bit for each formula, then those with a "true" bit. An unknown formula has only the first.
 
 A condition on a *listing*, such as "every node is virtual", is evaluated in a layer of its own, with a row for each *item* (node). The
 items' words are then combined for each deployment. NULL, empty, partial and complete lists are four different cases: if one node is listed
@@ -190,10 +190,8 @@ def unpack_items(columns: Mapping[str, Any], rows: int, listing: str) -> Listing
         return ListingItems({}, np.zeros(rows, np.int64), complete)
     is_list = pa.types.is_list(array.type) or pa.types.is_large_list(array.type)
     if not is_list or not (pa.types.is_struct(array.type.value_type) or pa.types.is_null(array.type.value_type)):
-        raise EngineError(
-            f"column `{listing}` holds `{array.type}`, not lists of items",
-            hint=f"make it a list of structs, one for each of the {listing}",
-        )
+        hint = f"make it a list of structs, one for each of the {listing}"
+        raise EngineError(f"column `{listing}` holds `{array.type}`, not lists of items", hint=hint)
     offsets = array.offsets.to_numpy()
     counts = np.diff(offsets).astype(np.int64)
     valid = mask_valid(array)

@@ -1,7 +1,8 @@
 """Turn the outcomes of clauses (a vendor's rules) into each row's level of support, at one or several moments.
 
-A *moment* is a date or a revision of the rules. The clauses of all moments are merged into one pack (`fleet/comparing/snapshots.py`), so a fleet is
-evaluated once. That gives `ClauseMasks`, with a bit for each row and clause, and each moment then looks only at the bits of its own clauses.
+A *moment* is a date or a revision of the rules. The clauses of all moments are merged into one pack (`fleet/comparing/snapshots.py`), so a
+fleet is evaluated once. That gives `ClauseMasks`, with a bit for each row and clause, and each moment then looks only at the bits of its
+own clauses.
 
 Facts may be unknown, so a row has a range of levels. If one failed clause caps it at limited, and an unknown one would make it unsupported,
 it is limited at best and unsupported at worst. That pair is the row's *state*.

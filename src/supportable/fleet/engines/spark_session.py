@@ -142,9 +142,8 @@ def explain_errors(place: str) -> Iterator[None]:
             yield
     except ImportError as error:
         # This includes `PySparkImportError`.
-        raise EngineError(
-            f"Spark Connect needs a library: {summarise_spark_error(str(error))}", hint=f"run `{install_command('spark')}`"
-        ) from None
+        message = f"Spark Connect needs a library: {summarise_spark_error(str(error))}"
+        raise EngineError(message, hint=f"run `{install_command('spark')}`") from None
     except (PySparkException, Py4JError, ConnectionError) as error:
         if _has_lost_java(error):
             raise EngineError("Spark's Java process stopped, probably for lack of memory", Place(place), _MORE_MEMORY) from None

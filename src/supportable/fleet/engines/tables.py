@@ -11,9 +11,9 @@
     unknown   true                `harmless`
     false     anything            `absent`
 
-A *mask* has a bit for each clause, in 64-bit *words*. Bits follow the order of `CompiledTables.clauses`, which puts requirements first and so
-differs from pack order. A *rank* says how far a failed requirement lowers the vendor's grade of support, its *tier*: 0 is the best
-tier, and higher is worse.
+A *mask* has a bit for each clause, in 64-bit *words*. Bits follow the order of `CompiledTables.clauses`, which puts requirements first and
+so differs from pack order. A *rank* says how far a failed requirement lowers the vendor's grade of support, its *tier*: 0 is the best tier,
+and higher is worse.
 
 For example, a pack requires service pack 2 (or else rank 1) and fencing (or else rank 2). The worse rank comes first, so fencing has bit 0.
 A row with service pack 1 that says nothing about fencing gets `failed` 0b10 and `unknown` 0b01.
@@ -25,8 +25,7 @@ logic. It is tested against the compiled and the reference evaluator, and calls 
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any as Anything
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 try:
     import numpy as np
@@ -39,7 +38,7 @@ except ImportError as error:
 
 from numpy.typing import NDArray
 
-from supportable.facts.conditions import OPERATORS, Condition, Count, Every, Not, Some
+from supportable.facts.conditions import OPERATORS, Condition, Count, Every, Matrix, Not, Some
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
 from supportable.fleet.engines.codes import ClassCoder
@@ -72,7 +71,6 @@ class CompiledTables(NamedTuple):
     negated: Words
     """The bits of `layer` that hold the opposite of their condition."""
     with_requires: Words
-    """The clauses that have `requires`."""
     ranks: tuple[tuple[int, Words], ...]
     """Each rank with the requirements of that rank or a worse one; in the example above, (1, 0b11) and (2, 0b01)."""
     requirements: Words
@@ -192,7 +190,7 @@ def _compile_item_layer(
     listing: str,
     slots: Mapping[Condition, tuple[str, int]],
     classes: Mapping[str, ValueClasses],
-    matrices: Mapping[str, Anything],
+    matrices: Mapping[str, Matrix],
     deployment_scope: InputScope,
 ) -> ItemLayer:
     """Return the tables of the conditions on the items of a listing; "some" is kept as "not every ... not"."""
@@ -242,7 +240,7 @@ class TableRunner:
         self.tables = tables
         self.coders = {name: ClassCoder(classes) for name, classes in tables.classes.items()}
 
-    def masks(self, batch: Anything) -> ClauseMasks:
+    def masks(self, batch: Any) -> ClauseMasks:
         tables = self.tables
         columns = {name: batch.column(name) for name in tables.columns if name in batch.schema.names}
         return _to_masks(tables, BatchRun(columns, batch.num_rows, self.coders, tables.item_layers).words(tables.layer))

@@ -48,9 +48,9 @@ class FieldCells(NamedTuple):
 
 def unknown_cells(field: str, rows: int) -> FieldCells:
     """Return cells that say nothing about a field."""
-    return (
-        FieldCells(texts=pyarrow.nulls(rows, pyarrow.string())) if is_stored_as_text(field) else FieldCells(numpy.zeros(rows, numpy.int64))
-    )
+    if is_stored_as_text(field):
+        return FieldCells(texts=pyarrow.nulls(rows, pyarrow.string()))
+    return FieldCells(numpy.zeros(rows, numpy.int64))
 
 
 def is_stored_as_text(field: str) -> bool:

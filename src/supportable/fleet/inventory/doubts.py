@@ -1,7 +1,8 @@
 """Adds the `|doubts` column to the batches of a fleet, which have one row for each cluster or single machine.
 
 If two rows of a cluster disagree on a field such as `cluster.service`, or its cell is not recognised, the field is NULL like a missing
-one. But the inventory did state something, so no usual value may be assumed for it. `|doubts` marks such fields; see `fleet/rows/normal_form.py`.
+one. But the inventory did state something, so no usual value may be assumed for it. `|doubts` marks such fields; see
+`fleet/rows/normal_form.py`.
 """
 
 from __future__ import annotations
@@ -26,12 +27,12 @@ def with_doubts(fleet: MappedFleet | NormalFleet) -> Iterator[Any]:
         yield from fleet
         return
     for batch in fleet:
-        disputed = fleet.tally.marks_by_key
+        marks_by_key = fleet.tally.marks_by_key
         doubts = pyarrow.nulls(batch.num_rows, pyarrow.string())
-        if disputed:
-            disputed_fields = list(map(disputed.get, batch.column(KEY).to_pylist()))
-            texts = {fields: " ".join(sorted(fields)) if fields else None for fields in set(disputed_fields)}
-            doubts = pyarrow.array([texts[fields] for fields in disputed_fields], pyarrow.string())
+        if marks_by_key:
+            marks_by_row = list(map(marks_by_key.get, batch.column(KEY).to_pylist()))
+            texts = {fields: " ".join(sorted(fields)) if fields else None for fields in set(marks_by_row)}
+            doubts = pyarrow.array([texts[fields] for fields in marks_by_row], pyarrow.string())
         yield batch.append_column(DOUBTS, doubts)
 
 

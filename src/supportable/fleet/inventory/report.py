@@ -1,8 +1,8 @@
 """Collects what went wrong or was left out while an inventory was read: skipped rows, unrecognised values and conflicts.
 
-The readers call the methods of one `InventoryTally`: `tally.unknown("OS", "Zorbix 4", 3)` records an unrecognised text in three rows. After the
-last batch, `make_report` gives the `InventoryReport`. Its size is bounded; only `InventoryTally.marks_by_key` and the positions of faulty rows grow
-with the inventory.
+The readers call the methods of one `InventoryTally`: `tally.count_unknown("OS", "Zorbix 4", 3)` records an unrecognised text in three rows.
+After the last batch, `make_report` gives the `InventoryReport`. Its size is bounded; only `InventoryTally.marks_by_key` and the positions
+of faulty rows grow with the inventory.
 
 A deployment, or system, is one cluster or single machine, and its key is its name. The mapping is the user's file that says what each
 column means. `|doubts` is a column of the converted inventory, whose entries (marks) say what is disputed or assumed about a system.
@@ -167,7 +167,7 @@ class InventoryTally:
         self.marks_by_key: dict[str, frozenset[str]] = {}
         """For each key, its entries of `|doubts`, such as the fields with conflicting or unrecognised values."""
         self._shared_mark_sets: dict[frozenset[str], frozenset[str]] = {}
-        """One copy of each set in `disputed`, to save memory."""
+        """One copy of each set in `marks_by_key`, to save memory."""
         self.not_mapped = tuple(columns_not_mapped)
         self.files_ignored = tuple(files_ignored)
 

@@ -3,8 +3,8 @@
 `Total,42` and `Page 1 of 3` are removed. A cluster can be called "Total", so a row counts as a total only if its other cells are empty or
 numeric. Tables are Arrow record batches, and the mapping is the user's file that says what each column means.
 
-Each removed row is recorded in the `InventoryTally`. It counts as `lost` if it may have been a node, so that a cluster's list of nodes may be
-incomplete. That is only so for a row without a key (the cells that say which cluster or machine it belongs to).
+Each removed row is recorded in the `InventoryTally`. It counts as `lost` if it may have been a node, so that a cluster's list of nodes may
+be incomplete. That is only so for a row without a key (the cells that say which cluster or machine it belongs to).
 """
 
 from __future__ import annotations

@@ -238,9 +238,8 @@ def _find_notes_in_csv(
 ) -> dict[str, str]:
     later_tables = LaterTables(header)
     lines = read_records(path, encoding, header.delimiter, len(header.names))
-    texts = (
-        later_tables.clean_line(line.text, header.delimiter) for line in lines if not header.lines_above < line.line <= header.last_line
-    )
+    outside_header = (line for line in lines if not header.lines_above < line.line <= header.last_line)
+    texts = (later_tables.clean_line(line.text, header.delimiter) for line in outside_header)
     rows = [cells_of(text, header.delimiter) for text in texts]
     return find_notes_in_rows(path, None, header.name_columns(needed_columns), rows, mapping)
 

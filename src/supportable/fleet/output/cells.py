@@ -70,9 +70,8 @@ def _csv_cells(texts: Any) -> Any:
 def copy_lines(rows: Any) -> bytes:
     """Return rows in the text format of COPY (PostgreSQL manual, "COPY", "File Formats"): lists are arrays, NULL is `\\N`."""
 
-    cells = (
-        _as_postgresql_arrays(column) if pyarrow.types.is_list(column.type) else column.cast(pyarrow.string()) for column in _columns(rows)
-    )
+    columns = _columns(rows)
+    cells = (_as_postgresql_arrays(column) if pyarrow.types.is_list(column.type) else column.cast(pyarrow.string()) for column in columns)
     return _join_lines([_copy_cells(cell) for cell in cells], "\t", r"\N")
 
 
@@ -90,9 +89,8 @@ def _as_postgresql_arrays(lists: Any) -> Any:
     items = lists.flatten()
     if not _needs_no_quotes(items):
         # Quote everything that is not known to be safe, so that the server's definition of white space does not matter.
-        needs_quotes = pc.or_(
-            pc.invert(pc.match_substring_regex(items, "^[-_.:/A-Za-z0-9]+$")), pc.match_substring_regex(items, "(?i)null")
-        )
+        is_plain = pc.match_substring_regex(items, "^[-_.:/A-Za-z0-9]+$")
+        needs_quotes = pc.or_(pc.invert(is_plain), pc.match_substring_regex(items, "(?i)null"))
         items = _rewrite_where(items, needs_quotes, _quote_items)
     inside = pc.binary_join(_with_items(lists, pc.fill_null(items, "NULL")), ",")
     return pc.binary_join_element_wise("{", inside, "}", "")

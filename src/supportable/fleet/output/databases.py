@@ -145,9 +145,8 @@ class _Duckdb:
             f"  or write to {shlex.quote(f'duckdb:{new_file}#{table}')}, then run:",
             f"    ATTACH {literal(new_file)} AS new_rows (READ_ONLY); {create} new_rows.{identifier(table)};",
         ]
-        return OutputError(
-            "the DuckDB file already exists, and a crash while writing could destroy its tables", self.place, "\n".join(hint)
-        )
+        message = "the DuckDB file already exists, and a crash while writing could destroy its tables"
+        return OutputError(message, self.place, "\n".join(hint))
 
 
 class _Sqlite:
@@ -204,9 +203,8 @@ class _Sqlite:
                 yield
         except sqlite3.Error as error:
             code = getattr(error, "sqlite_errorcode", sqlite3.SQLITE_ERROR) & 0xFF  # The primary code, without its extension.
-            raise OutputError(
-                f"cannot be written: {_SQLITE_MESSAGES.get(code) or summarise_error(error)}", self.place, NOTHING_WRITTEN
-            ) from None
+            reason = _SQLITE_MESSAGES.get(code) or summarise_error(error)
+            raise OutputError(f"cannot be written: {reason}", self.place, NOTHING_WRITTEN) from None
 
     @contextmanager
     def open(self, path: Path) -> Iterator[Any]:
@@ -321,10 +319,8 @@ class _Postgresql:
         """Wrap the server's message about the statement, which contains no secrets."""
         # The codes 57P.. mean that the server ended the session. An error without a code did not come from the server.
         if is_disconnected or (error.sqlstate or "57P")[:3] == "57P":
-            hint_after_commit = "check the table: it either contains all rows or is unchanged"
-            return OutputError(
-                "the connection to the server was lost", self.place, hint_after_commit if self._committing else NOTHING_WRITTEN
-            )
+            hint = "check the table: it either contains all rows or is unchanged" if self._committing else NOTHING_WRITTEN
+            return OutputError("the connection to the server was lost", self.place, hint)
         what, hint = _POSTGRESQL_MESSAGES.get(error.sqlstate, ("", ""))
         message = what or summarise_error(Exception(error.diag.message_primary or type(error).__name__))
         return OutputError(f"cannot be written: {message}", self.place, hint or NOTHING_WRITTEN)
@@ -369,6 +365,5 @@ def _match_columns(
 
 
 def _check_empty(row: object, place: Place) -> None:
-    """Raise `OutputError` if the table already has rows."""
     if row is not None:
         raise OutputError("the table already exists and is not empty", place, _EXISTS_HINT)

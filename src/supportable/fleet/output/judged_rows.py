@@ -25,9 +25,8 @@ class JudgedRows:
     def write(self, issuer_index: int, rows: Any) -> None:
 
         if issuer_index not in self.files:
-            self.files[issuer_index] = pyarrow.ipc.new_file(
-                f"{self.path}.{issuer_index}", rows.schema, options=pyarrow.ipc.IpcWriteOptions(compression="lz4")
-            )
+            options = pyarrow.ipc.IpcWriteOptions(compression="lz4")
+            self.files[issuer_index] = pyarrow.ipc.new_file(f"{self.path}.{issuer_index}", rows.schema, options=options)
         for batch in rows.combine_chunks().to_batches():
             self.files[issuer_index].write_batch(batch)
             self.order.append(issuer_index)

@@ -44,8 +44,8 @@ def _fields_read_outside_clauses() -> set[str]:
 class FactCodes:
     """Encodes facts for planning; 0 means unknown. Codes are handed out as values are seen, so they hold for one instance only.
 
-    `fields` and `listings` (lists, such as the nodes) are those that affect a plan. For the fields in `renamed`, it also matters which
-    items share a value, but not what the value is.
+    `fields` and `listings` (lists, such as the nodes) are those that affect a plan. For the fields in `compared_fields`, it also matters
+    which items share a value, but not what the value is.
     """
 
     def __init__(self, packs: Iterable[Pack], model: CostModel, allow: Collection[str] = ()) -> None:
@@ -97,15 +97,8 @@ class FactCodes:
         unattributed = frozenset((observation.field, observation.value) for observation in deployment.unattributed)
         listings = tuple(self._encode_listing(name, deployment.listing(name)) for name in self.listings)
         unchecked = deployment.accepted, deployment.unread_clauses
-        return (
-            self._encode_facts(deployment),
-            listings,
-            not_understood,
-            programs,
-            unattributed,
-            tuple(list_unclear_inputs(deployment)),
-            unchecked,
-        )
+        facts, unclear = self._encode_facts(deployment), tuple(list_unclear_inputs(deployment))
+        return facts, listings, not_understood, programs, unattributed, unclear, unchecked
 
     def _encode_listing(self, name: str, listing: Listing) -> Hashable:
         # A plan names third-party software, but no other items.

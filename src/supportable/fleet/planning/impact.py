@@ -90,8 +90,8 @@ class ChangeRanker:
         self.changes = sorted(changes, key=change_sort_key)
         self._bits = {change: 1 << at for at, change in enumerate(self.changes)}
         self._groups = []
-        for (ways, cost), count in counts.items():
-            as_bits = tuple(sum(self._bits[change] for change in solution) for solution in ways)
+        for (solutions, cost), count in counts.items():
+            as_bits = tuple(sum(self._bits[change] for change in solution) for solution in solutions)
             self._groups.append(_SystemGroup(as_bits, count, cost))
         self._plans = sorted({solution for group in self._groups for solution in group.solutions})
 
@@ -112,14 +112,14 @@ class ChangeRanker:
         """Return the greedy order: each step adds the set that lifts the most deployments per change, until all are lifted."""
         best_by_size = self._find_best_sets()
         not_lifted = self._groups
-        chosen_bits = in_all = 0
+        chosen_bits = lifted_so_far = 0
         rounds = []
         while not_lifted:
             added_bits = self._choose_addition(not_lifted, chosen_bits)
             chosen_bits |= added_bits
             lifted = [group for group in not_lifted if group.is_lifted_by(chosen_bits)]
             not_lifted = [group for group in not_lifted if not group.is_lifted_by(chosen_bits)]
-            in_all += _count_deployments(lifted)
+            lifted_so_far += _count_deployments(lifted)
             steps = chosen_bits.bit_count()
             no_larger = [result for size, result in best_by_size.items() if size <= steps]
             most, best = max(no_larger, default=(None, 0))
@@ -127,7 +127,7 @@ class ChangeRanker:
                 Round(
                     changes=self._as_changes(added_bits),
                     lifts=_count_deployments(lifted),
-                    lifted_so_far=in_all,
+                    lifted_so_far=lifted_so_far,
                     points=_total_cost(lifted),
                     steps=steps,
                     best_lifted=most,

@@ -118,9 +118,8 @@ def _plan_rows(
 
         plans = _make_plans(planning, grouping, collector, answer_indices, on_progress)
         answers = collector.answers(on_progress) if collector is not None else []
-        configurations = [
-            schedule.Configuration(*parts) for parts in zip(plans, grouping.counts, grouping.keys, grouping.groups, strict=True)
-        ]
+        parts_of_each = zip(plans, grouping.counts, grouping.keys, grouping.groups, strict=True)
+        configurations = [schedule.Configuration(*parts) for parts in parts_of_each]
         rounds, complete_sets = rank_changes(configurations, planning.model)
         work = schedule.list_work(configurations)
 
@@ -186,9 +185,8 @@ def _with_releases_named(collector: AnswerCollector, planned_systems: Sequence[P
     """Yield the systems. An urgent one without steps gets an answer whose fixes name the releases to move to."""
     indices = [index for _, _, index in collector.list_systems()]
     without_steps = {index for index, system in zip(indices, planned_systems, strict=True) if system.lacks_steps}
-    answers_with_releases = collector.name_releases(
-        [index for index in sorted(without_steps) if collector.answers()[index].group in URGENT]
-    )
+    urgent = [index for index in sorted(without_steps) if collector.answers()[index].group in URGENT]
+    answers_with_releases = collector.name_releases(urgent)
     for index, system in zip(indices, collector.list_answered(), strict=True):
         yield system._replace(answer=answers_with_releases.get(index, system.answer))
 

@@ -143,10 +143,7 @@ def _list_hosts_rows(jobs: Iterable[Job], today: str) -> Iterator[HostsRow]:
     for job in jobs:
         if job.hosts is None or not job.hosts.guests:
             continue
-        fixes = [
-            *(f"{_describe_due_day(job.by)} {title}." for title in job.steps),
-            *describe_waiting(job.hosts),
-            *_describe_early_ends(job.early_ends),
-        ]
+        steps = [f"{_describe_due_day(job.by)} {title}." for title in job.steps]
+        fixes = [*steps, *describe_waiting(job.hosts), *_describe_early_ends(job.early_ends)]
         checklist = [line for step in job.checklists for line in (step.introduction, *step.label_lines())]
         yield HostsRow(job.hosts.release, job.hosts.guests, describe_reasons(job), job.by or today, fixes, job.hosts.host_keys, checklist)

@@ -118,7 +118,6 @@ def introduce_diff(diff: FleetDiff) -> Iterator[str]:
 
 
 def _summarise_changes(diff: FleetDiff) -> str:
-    """Summarise a comparison in one sentence."""
     if diff.changed is None:
         changed_count = max((sum(change.move.deployments for change in issuer.changes) for issuer in diff.issuers), default=0)
         return f"At least {many(changed_count)} changed." if changed_count else "Nothing changed."

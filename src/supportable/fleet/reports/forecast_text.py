@@ -37,10 +37,8 @@ def render_forecast(fleet: FleetForecast, width: int = 80, full: bool = False) -
     if fleet.losses or (has_summary and headline.drops_without_end_of_support(fleet)):
         lines += ["", "Upcoming deadlines", *loss_lines(fleet.losses, width)]
         for issuer, change_date in headline.drops_without_end_of_support(fleet):
-            lines += [
-                *wrap_lines(printable(headline.describe_drop(issuer, change_date)), width, 0, 2),
-                *reason_lines(change_date.falls_because, fleet.says, width),
-            ]
+            lines += wrap_lines(printable(headline.describe_drop(issuer, change_date)), width, 0, 2)
+            lines += reason_lines(change_date.falls_because, fleet.says, width)
     if full or not (has_summary or headline.describe_no_release(fleet.report)):
         lines += ["", "By vendor, without assumptions"]
         for forecast in fleet.issuers:
@@ -76,9 +74,8 @@ def _tabulate_levels(issuer_forecast: IssuerForecast) -> Iterator[str]:
     for name in names:
         counts = [number(levels.get(name, 0)) for _, levels in issuer_forecast.steps]
         column_widths.append(max(len(level_words(name)), *map(len, counts)))
-    yield "  " + "  ".join(
-        [f"{'from':<17}", *(f"{level_words(name):>{column_width}}" for name, column_width in zip(names, column_widths, strict=True))]
-    )
+    headings = (f"{level_words(name):>{column_width}}" for name, column_width in zip(names, column_widths, strict=True))
+    yield "  " + "  ".join([f"{'from':<17}", *headings])
     for day, levels in issuer_forecast.steps:
         cells = (f"{number(levels.get(name, 0)):>{column_width}}" for name, column_width in zip(names, column_widths, strict=True))
         yield "  " + "  ".join([f"{day_in_words(day):<17}", *cells])

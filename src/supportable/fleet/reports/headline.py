@@ -87,9 +87,8 @@ def describe_no_release(report: Any) -> str | None:
     """Return the opening sentence for an inventory in which no release was found, otherwise `None`."""
     if not report.deployments or report.without_release < report.deployments:
         return None
-    where = (
-        f"check the column `{report.likely_column}` in the mapping" if report.likely_column else "no column appears to contain a release"
-    )
+    column = report.likely_column
+    where = f"check the column `{column}` in the mapping" if column else "no column appears to contain a release"
     return f"No release was found for {many(report.deployments)}, so no end-of-support date is known: {where}."
 
 
@@ -110,15 +109,12 @@ def introduce_forecast(result: FleetForecast) -> list[str]:
 
 
 def _describe_next_loss(result: FleetForecast) -> str:
-    """Describe the next loss of support in one sentence."""
     for issuer, change_date in drops_without_end_of_support(result)[:1]:
         if not result.losses or change_date.day <= result.losses[0].day:
             return f"{describe_drop(issuer, change_date)}, affecting {many(change_date.falling)}."
     if not result.losses:
-        return (
-            describe_no_release(result.report)
-            or f"No known component of these systems reaches end of support by {day_in_words(result.until)}."
-        )
+        nothing_ends = f"No known component of these systems reaches end of support by {day_in_words(result.until)}."
+        return describe_no_release(result.report) or nothing_ends
     return f"{describe_loss_of_support(result.losses[0], result.answers)}."
 
 

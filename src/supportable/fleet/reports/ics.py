@@ -77,9 +77,8 @@ def _write_description(turns: Sequence[tuple[str, ChangeDate]], clause_texts: Ma
         for move in turn.moves:
             lines.append(f"  {number(move.deployments)} {change_in_words(move)}, for example {printable(move.key)}")
         lines += _list_reasons("Reasons for the drop", turn.falls_because, clause_texts)
-        lines += _list_reasons(
-            "Reasons for the other changes" if turn.falling else "Reasons for the changes", turn.others_because, clause_texts
-        )
+        title = "Reasons for the other changes" if turn.falling else "Reasons for the changes"
+        lines += _list_reasons(title, turn.others_because, clause_texts)
     return "\n".join(lines)
 
 

@@ -1,8 +1,8 @@
 """Lays out the chart of a forecast: time runs to the right, and the systems are stacked in one band for each level of support.
 
 Positions are percentages, so a chart scales with the page while its labels keep their size. They are computed as integers, in
-thousandths of a per cent (`FULL_SIZE` is the full width or height), and `written` formats them. Widths are differences of rounded edges,
-because rounding each width separately leaves gaps.
+thousandths of a per cent (`FULL_SIZE` is the full width or height), and `format_percent` formats them. Widths are differences of rounded
+edges, because rounding each width separately leaves gaps.
 """
 
 from __future__ import annotations
@@ -76,9 +76,8 @@ def curve(issuer_forecast: IssuerForecast, first: str, until: str) -> Curve:
     steps = [(x_position(day), levels) for day, levels in issuer_forecast.steps]
     total = max((sum(levels.values()) for _, levels in steps), default=0)
     edges = [*(at for at, _ in steps[1:]), FULL_SIZE]
-    blocks = tuple(
-        block for (at, levels), until_at in zip(steps, edges, strict=False) for block in _list_blocks(levels, total, at, until_at)
-    )
+    spans = zip(steps, edges, strict=False)
+    blocks = tuple(block for (at, levels), until_at in spans for block in _list_blocks(levels, total, at, until_at))
     marks = _make_marks([(x_position(turn.day), turn.falling > 0) for turn in issuer_forecast.turns])
     final_levels = steps[-1][1] if steps else {}
     return Curve(
@@ -105,21 +104,14 @@ def _list_blocks(levels: Mapping[str, int], total: int, at: int, until: int) -> 
     if until > at:
         for level, bottom, top in _list_bands(levels, total):
             if top > bottom:
-                yield Block(
-                    level=level,
-                    x=format_percent(at),
-                    y=format_percent(FULL_SIZE - top),
-                    width=format_percent(until - at),
-                    height=format_percent(top - bottom),
-                )
+                x, y = format_percent(at), format_percent(FULL_SIZE - top)
+                yield Block(level=level, x=x, y=y, width=format_percent(until - at), height=format_percent(top - bottom))
 
 
 def _make_marks(turns: Sequence[tuple[int, bool]]) -> tuple[Mark, ...]:
     """Return the marks for the dates of change, each given by its position and whether a level drops."""
     rarities = thin_out([at for at, _ in turns], narrow_gap=13_000, wide_gap=3_000)
-    return tuple(
-        Mark(number=index + 1, at=format_percent(at), falls=falls, rare=rarities[index]) for index, (at, falls) in enumerate(turns)
-    )
+    return tuple(Mark(index + 1, at=format_percent(at), falls=falls, rare=rarities[index]) for index, (at, falls) in enumerate(turns))
 
 
 def _labels_beside(levels: Mapping[str, int], total: int) -> tuple[ChartLabel, ...]:

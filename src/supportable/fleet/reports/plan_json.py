@@ -21,12 +21,8 @@ SCHEMA = "supportable/fleet-plan/1"
 
 def render(result: FleetPlan) -> str:
     """Return the plan as one JSON document."""
-    outcomes = [
-        {"outcome": outcome, "configurations": result.outcomes[outcome], "deployments": result.deployments[outcome]} for outcome in OUTCOMES
-    ]
-    complete_sets = [
-        {"changes": list(map(_change, change_set.changes)), "deployments": change_set.deployments} for change_set in result.complete_sets
-    ]
+    outcomes = [{"outcome": name, "configurations": result.outcomes[name], "deployments": result.deployments[name]} for name in OUTCOMES]
+    complete_sets = [{"changes": list(map(_change, changes)), "deployments": count} for changes, count in result.complete_sets]
     not_lifted = []
     for blocker in result.blocked:
         clauses = [{"clause": clause, "says": result.says.get(clause, "")} for clause in blocker.clauses]

@@ -13,7 +13,6 @@ from supportable.formatting.words import printable, wrap_lines
 
 SHOWN = 8
 _COUNT_WIDTH = 14
-"""The width of the column of counts."""
 
 
 def render(result: FleetPlan, width: int = 80) -> str:
@@ -30,9 +29,8 @@ def render(result: FleetPlan, width: int = 80) -> str:
         for job in jobs[:SHOWN]:
             lines += _wrap_with_count(job.deployments, " ".join(f"{step}." for step in job.steps), width)
             effort = plan_words.describe_effort(job) if result.has_own_prices else ""
-            for text in filter(
-                None, (plan_words.describe_reasons(job), plan_words.relate_to_hosts(job), effort, plan_words.describe_systems(job))
-            ):
+            details = plan_words.describe_reasons(job), plan_words.relate_to_hosts(job), effort, plan_words.describe_systems(job)
+            for text in filter(None, details):
                 lines += wrap_lines(printable(text), width, _COUNT_WIDTH + 4, _COUNT_WIDTH + 6)
         lines += _mention_the_rest(len(jobs))
     for title, texts in plan_words.list_later_sections(result):
@@ -40,11 +38,8 @@ def render(result: FleetPlan, width: int = 80) -> str:
         for text, count in texts[:SHOWN]:
             lines += _wrap_with_count(count, text, width)
         lines += _mention_the_rest(len(texts))
-    lines += [
-        "",
-        *wrap_lines(plan_words.CAUTION, width, 0, 2),
-        *closing_lines(result.report, result.answers, plan_words.EVERY_SYSTEM, width),
-    ]
+    lines += ["", *wrap_lines(plan_words.CAUTION, width, 0, 2)]
+    lines += closing_lines(result.report, result.answers, plan_words.EVERY_SYSTEM, width)
     return "\n".join(lines) + "\n"
 
 

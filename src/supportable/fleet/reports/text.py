@@ -99,9 +99,8 @@ def _render_details(fleet: FleetCheck, width: int) -> Iterator[str]:
     if problems:
         yield from ("", "Problems")
     for problem in problems:
-        yield from counted_line(
-            problem.deployments, printable(f"{headline.describe_problem(problem)} Affects {headline.describe_affected(problem)}."), width
-        )
+        description = f"{headline.describe_problem(problem)} Affects {headline.describe_affected(problem)}."
+        yield from counted_line(problem.deployments, printable(description), width)
         for fix in headline.describe_fixes(problem, shown=len(problem.fixes)):
             yield from wrap_lines(printable(fix), width, COUNT_WIDTH + 4, COUNT_WIDTH + 6)
     sections = headline.open_points(fleet.answers) if fleet.answers else []
@@ -206,12 +205,8 @@ def _mention_more_rules(ranked: Sequence[object]) -> Iterator[str]:
 
 def data_quality_lines(report: Any, width: int) -> Iterator[str]:
     """Yield the data-quality report: skipped rows, notes, conflicts and unrecognised values."""
-    yield from wrap_lines(
-        f"{many(report.rows, 'row')}: {number(report.rows - report.rows_set_aside)} read, {number(report.rows_set_aside)} skipped",
-        width,
-        2,
-        4,
-    )
+    rows = f"{many(report.rows, 'row')}: {number(report.rows - report.rows_set_aside)} read, {number(report.rows_set_aside)} skipped"
+    yield from wrap_lines(rows, width, 2, 4)
     for note in report.notes:
         yield from wrap_lines(printable(note), width, 2, 4)
     for reason, count in report.reasons[:SHOWN]:

@@ -1,7 +1,7 @@
 """Gives each normalised row of a fleet the answer that `check` would give, in this process, a worker process or a Spark executor.
 
-A row is a dictionary such as `{"key": "db1", "cluster.name": "moss"}` (see `normal_form.py`). A *pack* is a set of one vendor's rules. Most packs
-cannot apply to a given row, and a few quick tests (*prechecks*) show which. These are replaced by placeholders, to save time.
+A row is a dictionary such as `{"key": "db1", "cluster.name": "moss"}` (`normal_form.py`). A *pack* is a set of one vendor's rules. Most
+packs cannot apply to a given row, and a few quick tests (*prechecks*) show which. These are replaced by placeholders, to save time.
 """
 
 from __future__ import annotations

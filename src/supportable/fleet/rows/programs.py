@@ -69,9 +69,8 @@ def _name_unknown_application(deployment: Deployment) -> Deployment:
     main = unknown[0]
     phrase = ParsedPhrase(main.full_name, "", (), main.source, field=WORKLOAD_PRODUCT)
     with_unknown_product = deployment.with_own_facts({**deployment.facts, WORKLOAD_PRODUCT: Unknown(UNRECOGNISED, (main.source,))})
-    return with_unknown_product.with_phrases((*deployment.parsed_phrases, phrase)).with_programs(
-        program for program in deployment.programs if program != main
-    )
+    others = (program for program in deployment.programs if program != main)
+    return with_unknown_product.with_phrases((*deployment.parsed_phrases, phrase)).with_programs(others)
 
 
 def _choose_installed_application(cluster: Deployment) -> Deployment:

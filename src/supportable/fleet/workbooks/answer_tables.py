@@ -16,7 +16,7 @@ from supportable.fleet.output.outputs import Output, is_workbook, open_output
 
 
 class AnswerWriter(NamedTuple):
-    """Fills a destination with the answers. Call `passing`, `add_environments` and `write`, in this order. By default they do nothing."""
+    """Fills a destination. Call `record_names`, `add_environments` and `write`, in this order. By default they do nothing."""
 
     write: Callable[[AnswerCollector, bool], None] = lambda _answers, _is_partial: None
     """Takes the answers, and whether a part of the inventory was left out."""

@@ -126,9 +126,8 @@ class ConditionWriter:
         self.listing_numbers = {listing: number for number, listing in enumerate(_find_listings(roots))}
         whole_fields = [field for field in self.classes if FIELDS[field].listing is None]
         self.code_columns = {field: f"f{number}" for number, field in enumerate(whole_fields)}
-        self.sort_key_columns = {
-            field: f"v{number}" for number, field in enumerate(whole_fields) if FIELDS[field].kind == "version" and field in columns.whole
-        }
+        numbered_versions = [(number, field) for number, field in enumerate(whole_fields) if FIELDS[field].kind == "version"]
+        self.sort_key_columns = {field: f"v{number}" for number, field in numbered_versions if field in columns.whole}
         self._columns_read: dict[str, None] = {}
         self.own_columns, self.own_column_stages = self._choose_own_columns(roots)
 

@@ -28,8 +28,10 @@ def guess_roles(columns: Sequence[str]) -> dict[str, list[str]]:
 
     >>> guess_roles(["name", "cluster", "server", "server.os", "u_company"])["machine"]
     ['server', 'name']
-    >>> guess_roles(["VM", "Cluster", "Host", "Guest Cluster", "Cluster rule(s)"])["cluster"], guess_roles(["VM", "Cluster", "Host"])["machine"]
-    (['Guest Cluster'], ['VM'])
+    >>> guess_roles(["VM", "Cluster", "Host", "Guest Cluster", "Cluster rule(s)"])["cluster"]
+    ['Guest Cluster']
+    >>> guess_roles(["VM", "Cluster", "Host"])["machine"]
+    ['VM']
     """
     spellings_by_column = {name: header_spellings(name) for name in columns}
     if lists_guests(columns):
@@ -182,8 +184,10 @@ def header_words(name: str) -> list[str]:
 def header_spellings(name: str) -> list[str]:
     """Return the normalised forms of a header, the full name first.
 
-    >>> header_spellings("server.u_os"), header_spellings("Details_Table0_Caption0"), header_spellings("Clusters - Name"), header_spellings("*Server name")
-    (['serveros', 'os'], ['caption'], ['clustersname', 'clusters'], ['servername', 'server'])
+    >>> header_spellings("server.u_os"), header_spellings("Details_Table0_Caption0")
+    (['serveros', 'os'], ['caption'])
+    >>> header_spellings("Clusters - Name"), header_spellings("*Server name")
+    (['clustersname', 'clusters'], ['servername', 'server'])
     """
     name = _aliases().get(name.strip().casefold(), name)
     # Exporting tools put `u_`, `Details_Table0_` or `vInfo` before a header.

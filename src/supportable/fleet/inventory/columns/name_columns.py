@@ -54,9 +54,8 @@ class NameStrategy(NamedTuple):
 
     @property
     def columns(self) -> list[str]:
-        return [
-            name for name in (self.column, self.options.get("or"), self.options.get("with"), self.options.get("exact"), self.minor) if name
-        ]
+        others = [self.options.get(key) for key in ("or", "with", "exact")]
+        return [name for name in (self.column, *others, self.minor) if name]
 
     def text(self, row: SampleRow) -> str | None:
         """Return the text that is read in a row.

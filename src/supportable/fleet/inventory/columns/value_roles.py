@@ -97,9 +97,8 @@ def _add_software_columns(roles: dict[str, list[str]], profiles_by_name: Mapping
             share_min = 0.99 if name in roles.get("notes", ()) else share
             if columns and len(profiles_by_name[name].values) < 1 / share:
                 share_min = max(share_min, 0.5)  # One cell that slipped in a short row makes no further column of software.
-            if _share_of_names(profiles_by_name[name], role) > share_min and not header_roles.is_second_column(
-                name, role, list(profiles_by_name)
-            ):
+            has_enough_names = _share_of_names(profiles_by_name[name], role) > share_min
+            if has_enough_names and not header_roles.is_second_column(name, role, list(profiles_by_name)):
                 columns.append(name)
 
 

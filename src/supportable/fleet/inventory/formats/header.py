@@ -26,7 +26,7 @@ RECORDS_SAMPLED = 60
 
 
 class Header(NamedTuple):
-    """A detected header. `names` has "" for an unnamed column, `above` counts the lines before it, and `through` is its last line.
+    """A detected header. `names` has "" for an unnamed column, and `lines_above` counts the lines before it.
 
     `empty` holds the indices of columns with neither a name nor a value in the first rows.
     """
@@ -76,9 +76,8 @@ class Header(NamedTuple):
 def detect_header(first_records: Sequence[TableRecord], delimiter: str | None) -> Header | None:
     """Detect the header, choosing the delimiter that yields the best one."""
     # A title may be wrapped in its cell.
-    readable = [
-        record._replace(text=record.text.replace(LINE_BREAK, " ").replace("\n", " ")) for record in first_records if record.wrong is None
-    ]
+    well_formed = (record for record in first_records if record.wrong is None)
+    readable = [record._replace(text=record.text.replace(LINE_BREAK, " ").replace("\n", " ")) for record in well_formed]
     first_line = readable[0].text.lstrip("\ufeff").strip().strip('"') if readable else ""
     if first_line.lower().startswith("sep=") and len(first_line) == 5:
         readable, delimiter = readable[1:], delimiter or first_line[4]

@@ -60,9 +60,8 @@ class JoinedSource(RowSource):
         wanted = [join.matches, *(name.removeprefix(prefix) for name in mapped if name.startswith(prefix))]
         self.other.expect_columns(wanted, wanted)
         self._original_names = {f"{join.sheet}.{name}": name for name in self.other.columns()}
-        join = join._replace(
-            column=resolve_column(join.column, source.columns()), matches=resolve_column(join.matches, self.other.columns())
-        )
+        column, matches = resolve_column(join.column, source.columns()), resolve_column(join.matches, self.other.columns())
+        join = join._replace(column=column, matches=matches)
         self._join = join
         for name, columns in ((join.column, source.columns()), (join.matches, self.other.columns())):
             if name not in columns:

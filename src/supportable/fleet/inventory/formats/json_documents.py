@@ -1,7 +1,7 @@
 """Converts a JSON document that contains a list of rows, as web services return it, to JSON Lines.
 
 `{"result": [{"name": "a", "os": {"name": "RHEL 8"}}]}` becomes the line `{"name": "a", "os.name": "RHEL 8"}`. The document may be one
-page of a longer export, so a `ExportPage` records what it says about the others.
+page of a longer export, so an `ExportPage` records what it says about the others.
 
 A document may also be a single row, and have a list among its cells, such as a machine's disks. Its keys tell, and never its line breaks.
 """

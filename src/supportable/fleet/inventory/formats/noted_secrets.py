@@ -67,10 +67,9 @@ class ShownCells:
         self.hidden_names = number_secret_names(noted, self._noted, mapping)
         """By column, the placeholder for each name that may be a secret."""
         mapping_words = _list_own_words(mapping)
+        show_machine = partial(self.show_name, mapping.machine or "")
         # The server stores a noted secret as its placeholder.
-        unexplained = names.list_placeholders(
-            lambda text: text.startswith(SECRET) or _is_harmless(text, mapping_words), partial(self.show_name, mapping.machine or "")
-        )
+        unexplained = names.list_placeholders(lambda text: text.startswith(SECRET) or _is_harmless(text, mapping_words), show_machine)
         for name, placeholders in unexplained.items():
             self.hidden_names[name] = placeholders | self.hidden_names.get(name, {})
 
@@ -146,9 +145,8 @@ def count_noted_secrets(table: Any, mapping: InventoryMapping, is_understood: An
         noted.update((name, text) for text in texts.filter(is_noted & filled[name]).to_pylist())
 
         # `SSH key` in the middle of a row is mostly a way to log in. As the name of a row, or with a colon, it announces a secret.
-        is_certain = _select_rows(
-            texts, secret_labels.is_certain_label if name == name_column else lambda text: text.endswith(":"), labels[name]
-        )
+        announces_secret = secret_labels.is_certain_label if name == name_column else lambda text: text.endswith(":")
+        is_certain = _select_rows(texts, announces_secret, labels[name])
         after_label = numpy.where(filled[name], labels[name], after_label)
         after_certain_label = numpy.where(filled[name], is_certain, after_certain_label)
     mapping_words = _list_own_words(mapping)

@@ -23,7 +23,7 @@ from supportable.fleet.inventory.formats.csv_files import CsvFile
 from supportable.fleet.inventory.formats.joins import JoinedSource
 from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT, JsonLines, ParquetFile
 from supportable.fleet.inventory.formats.source import RowSource
-from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES as WORKBOOKS
+from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES
 from supportable.fleet.inventory.formats.workspace import Workspace
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.column_names import resolve_column
@@ -32,12 +32,13 @@ from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.left_out import ExportPage
 
 SUFFIXES = {".parquet": "parquet", ".csv": "csv", ".tsv": "csv", ".jsonl": "json", ".ndjson": "json", ".json": "json"}
-SUFFIXES |= dict.fromkeys((".txt", *WORKBOOKS), "csv")
+SUFFIXES |= dict.fromkeys((".txt", *WORKBOOK_SUFFIXES), "csv")
 _COMPRESSED = (".csv.gz", ".tsv.gz", ".jsonl.gz", ".ndjson.gz", ".json.gz")
-_WITH_SHEETS_OR_LISTS = (*WORKBOOKS, ".json", ".json.gz")
+_WITH_SHEETS_OR_LISTS = (*WORKBOOK_SUFFIXES, ".json", ".json.gz")
 _DATABASES = ("duckdb:", "sqlite:", "postgresql://", "postgres://")
 _SUPPORTED_FORMATS = (
-    f".parquet, .csv, .tsv, .txt, .jsonl, .ndjson and .json, text also with .gz, workbooks ({', '.join(WORKBOOKS)}) and Ansible facts"
+    ".parquet, .csv, .tsv, .txt, .jsonl, .ndjson and .json, text also with .gz, "
+    f"workbooks ({', '.join(WORKBOOK_SUFFIXES)}) and Ansible facts"
 )
 INVENTORY_FORMS = (
     "a file, a folder or a glob, `FILE.xlsx#SHEET`, `duckdb:FILE#TABLE`, `sqlite:FILE#TABLE` or `postgresql://USER@HOST/DATABASE#TABLE`"
@@ -219,9 +220,8 @@ def _record_pages(inventory: Inventory, named_part: str | None) -> None:
     inventory.pages = tuple(pages.values())
     for source, page in pages.items():
         if named_part is not None and page.key != named_part:
-            raise InventoryError(
-                f"list `{named_part}` not found", source.place, f"available lists: {', '.join((page.key, *page.other_keys))}"
-            )
+            hint = f"available lists: {', '.join((page.key, *page.other_keys))}"
+            raise InventoryError(f"list `{named_part}` not found", source.place, hint)
     lists_with_rows = {page.key for page in inventory.pages if page.rows}
     empty = [source for source, page in pages.items() if not page.rows and page.key in lists_with_rows]
     inventory.sources = tuple(source for source in inventory.sources if source not in empty)

@@ -87,7 +87,7 @@ class JsonLines(RowSource):
         self.unit = "line" if self._lines == path else "row"
 
     def columns(self) -> dict[str, str]:
-        """Return the keys found in the first lines. `whole` becomes false if the file has more lines than were sampled."""
+        """Return the keys found in the first lines. `has_all_columns` becomes false if the file has more lines than were sampled."""
         return self._columns
 
     @cached_property

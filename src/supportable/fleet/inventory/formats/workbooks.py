@@ -63,9 +63,8 @@ def save_sheet(path: Path, name: str | None, folder: Path) -> SavedSheet:
         titles_to_load = titles if name is None else {name}.intersection(book.sheet_names)
         sheets = {title: _load_sheet(book, title) for title in titles_to_load}
     if name is not None and name not in sheets:
-        raise InventoryError(
-            f"sheet `{name}` not found", Place(str(path)), typo_hint(name, titles, f"available sheets: {', '.join(titles)}")
-        )
+        hint = typo_hint(name, titles, f"available sheets: {', '.join(titles)}")
+        raise InventoryError(f"sheet `{name}` not found", Place(str(path)), hint)
     filled_titles = _widest_first(sheets)
     if name is None and not filled_titles:
         raise InventoryError("no sheet of the workbook has a header and rows", Place(str(path)), "export it again with its header")

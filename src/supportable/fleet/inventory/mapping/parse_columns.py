@@ -213,12 +213,8 @@ def _widen_os_column(column: Column, also: Sequence[str], products: NamesTable) 
     column = column._replace(further_fields=(KERNEL,) if KERNEL in also else (), is_mixed=WORKLOAD_PRODUCT in also)
     if not column.is_mixed:
         return [column]
-    return [
-        column,
-        column._replace(
-            fields=products.targets, name_fields=products.targets, translations={}, further_fields=(), item=None, is_extra=True
-        ),
-    ]
+    fields = products.targets
+    return [column, column._replace(fields=fields, name_fields=fields, translations={}, further_fields=(), item=None, is_extra=True)]
 
 
 def _copy_for_application(column: Column, node: YamlMapping, problems: Problems, *, is_nested: bool) -> list[Column]:

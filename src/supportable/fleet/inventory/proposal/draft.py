@@ -78,7 +78,7 @@ class MappingDraft(NamedTuple):
 def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], *, host_version: str | None) -> MappingDraft:
     """Give each column its use. `host_version` is the column of a joined sheet with the hypervisor's version.
 
-    The steps fill `draft.lines` and `draft.taken` in place, so `draft.free` shrinks: an earlier step has the first choice of columns.
+    The steps fill `draft.lines` and `draft.used_columns` in place, so `draft.unused_profiles` shrinks: an earlier step chooses first.
     """
     named_after_fields = [profile for profile in profiles if column_lines.is_field_name(profile.name)]
     draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], rows)
@@ -295,11 +295,8 @@ def _key_from_profiles(
         # `Thing, OS`: the unique cells of `Thing` are taken for the names of machines.
         return KeyProposal("node", (key,), key, "no cluster column found: each row is checked on its own")
     profile = usable[key]
-    why = (
-        "one row per deployment"
-        if profile.distinct_count == profile.filled
-        else f"{profile.distinct_count} deployments in {profile.filled} rows"
-    )
+    is_unique = profile.distinct_count == profile.filled
+    why = "one row per deployment" if is_unique else f"{profile.distinct_count} deployments in {profile.filled} rows"
     if machine_columns and not has_node_columns:
         return KeyProposal("node", (key,), machine_columns[0], why)
     # `Thing, Node 1, Node 2`, or `Thing, Quorum`, where no column has an operating system or an application.

@@ -38,9 +38,7 @@ def left_out_lines(
 
     lines = []
     offered = {"retired machines": retired, "desktops": desktops}
-    offers = [
-        f"{_describe_row_count(values_by_column)} of {what}" for what, values_by_column in offered.items() if any(values_by_column.values())
-    ]
+    offers = [f"{_describe_row_count(excluded)} of {what}" for what, excluded in offered.items() if any(excluded.values())]
     if offers:
         lines.append(f"# leave_out: {spell_leave_out({**templates, **retired, **desktops})}   # {'; '.join(offers)}")
     if any(templates.values()):

@@ -68,9 +68,8 @@ def write_names_block(draft: MappingDraft, rows: Sequence[SampleRow], show: Show
     if block:
         block.insert(0, "names:   # unrecognised values: enter the usual product name after each; empty entries stay unknown")
     if hidden_count:
-        block.append(
-            f"# Not shown, in case of passwords: {many(hidden_count, 'unrecognised value')}. `fleet check --full` gives the lines."
-        )
+        values = many(hidden_count, "unrecognised value")
+        block.append(f"# Not shown, in case of passwords: {values}. `fleet check --full` gives the lines.")
     return block
 
 

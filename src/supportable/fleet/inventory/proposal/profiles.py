@@ -102,9 +102,8 @@ def propose_mapping(inventory: Inventory, *, shows_cells: bool = True) -> str:
         return as_programs
     name, host = key_text(programs.name), key_text(programs.host)
     as_machines = _write_proposal(inventory, profiles, rows, choose)
-    return (
-        f"# `{name}` has the programs on each `{host}`\n{as_programs}{CHOICE_SEPARATOR}# `{name}` has the names of machines\n{as_machines}"
-    )
+    first_choice = f"# `{name}` has the programs on each `{host}`\n{as_programs}"
+    return f"{first_choice}{CHOICE_SEPARATOR}# `{name}` has the names of machines\n{as_machines}"
 
 
 def _write_proposal(

@@ -79,7 +79,7 @@ def write_mapping(
     without_cells = [*text, *_column_lines(draft.lines, draft.headers, hide_cell), *write_names_block(draft, rows, hide_cell)]
     show = choose_shown("\n".join(without_cells))
     text += _column_lines(draft.lines, draft.headers, show)
-    if not draft.has_node_columns and not any(reading.release_rows for reading in draft.strategies.values()):
+    if not draft.has_node_columns and not any(strategy.release_rows for strategy in draft.strategies.values()):
         text += _release_offers(draft.unused_profiles, draft.key.rows)
     text += write_names_block(draft, rows, show)
     if draft.unused_profiles:

@@ -1,7 +1,7 @@
-"""Build the Arrow batches of the *normal form*: the table with one row per deployment (a cluster or machine) that `fleet/rows/normal_form.py` defines.
+"""Build the Arrow batches of the *normal form* (`fleet/rows/normal_form.py`), which has one row per deployment: a cluster or machine.
 
-What goes in are `FieldCells`, the values of one field for all rows. A mapping for the name and the system of each node gives columns such as
-`key`, `nodes` (a list of structs, one per node) and `nodes|complete` (whether no node is missing). Such a list is called a *listing*.
+What goes in are `FieldCells`, the values of one field for all rows. A mapping for the name and the system of each node gives columns such
+as `key`, `nodes` (a list of structs, one per node) and `nodes|complete` (whether no node is missing). Such a list is called a *listing*.
 A field that can be known to be absent has a second column, such as `cluster.service|absent`.
 """
 

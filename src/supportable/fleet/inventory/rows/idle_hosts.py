@@ -52,9 +52,9 @@ class IdleHosts:
         for column in self._mapping.columns:
             is_extended = bool(meanings) and column.name == self._version_column
             also = sort_fields({*column.further_fields, IS_HOST, VIRTUAL}.difference(column.fields))
-            columns.append(
-                column._replace(translations={**column.translations, **meanings}, further_fields=also) if is_extended else column
-            )
+            if is_extended:
+                column = column._replace(translations={**column.translations, **meanings}, further_fields=also)
+            columns.append(column)
         return self._mapping._replace(columns=tuple(columns))
 
     def note_guests(self, table: Any, join: SheetJoin) -> None:

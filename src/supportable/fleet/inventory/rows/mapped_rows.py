@@ -60,7 +60,6 @@ from supportable.fleet.inventory.rows.translator import ColumnTranslator, Transl
 from supportable.fleet.rows.normal_form import CONFIGURED_MARK
 
 INCOMPLETE_CODE, COMPLETE_CODE = FIRST_VALUE_CODE, FIRST_VALUE_CODE + 1
-"""The codes for an incomplete and a complete listing."""
 _NO_LABEL = r"(?i)^(\(?null\)?|#?n/a|-+)$"
 
 

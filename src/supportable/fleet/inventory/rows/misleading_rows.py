@@ -82,9 +82,8 @@ def mask_configured_only(column: Column, table: Any, cells: Mapping[str, FieldCe
     if OS_RELEASE not in cells:
         return None
     has_release = cells[OS_RELEASE].codes >= FIRST_VALUE_CODE
-    column_is_setting, fallback_is_setting = (
-        is_known_header(name or "", "configured system") for name in (column.name, column.fallback_column)
-    )
+    column_is_setting = is_known_header(column.name, "configured system")
+    fallback_is_setting = is_known_header(column.fallback_column or "", "configured system")
     if not column_is_setting and not fallback_is_setting:
         return None
     if column.exact_column is not None:

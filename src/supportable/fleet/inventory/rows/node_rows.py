@@ -99,9 +99,8 @@ class NodeRows:
         versions = NodeVersions(fleet, cells, starts, run_keys)
         if versions.differ and NODES in fleet.mapping.listings:
             cells |= versions.move(runs, _number_machines(cells.get(NODE_NAME), runs))
-        cluster_cells = {
-            field: merge_runs(field, cells[field], starts, tally, run_keys) for field in [*self._labels, *self._cluster_fields]
-        }
+        cluster_fields = [*self._labels, *self._cluster_fields]
+        cluster_cells = {field: merge_runs(field, cells[field], starts, tally, run_keys) for field in cluster_fields}
 
         is_node = table["x"].to_numpy()
         node_rows = numpy.flatnonzero(is_node)
@@ -140,7 +139,7 @@ class NodeRows:
             complete = numpy.zeros(len(starts), bool)
         count_codes = merge_runs("the number of nodes", FieldCells(table["number"].to_numpy()), starts, tally).codes
         if (count_codes != UNKNOWN).any():
-            # A stated number of nodes that matches counts even if rows were lost. The code of a number is that number plus `FIRST_VALUE_CODE`.
+            # A stated number of nodes that matches counts even if rows were lost. Its code is that number plus `FIRST_VALUE_CODE`.
             complete = complete | (node_counts == count_codes - FIRST_VALUE_CODE)
         return complete
 

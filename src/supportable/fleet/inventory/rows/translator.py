@@ -93,9 +93,8 @@ class ColumnTranslator:
         names = self.column.list_beside(program_names, cell.main)
         programs = self._show_programs(names, cell.text, len(cell.rows))
         self._count_other_software(self._read(cell.text), len(cell.rows))
-        return TranslatedColumn(
-            {}, doubts=[], roles=[(role, cell.rows) for role in self._list_roles(names)], programs=[(programs, cell.rows)]
-        )
+        roles = [(role, cell.rows) for role in self._list_roles(names)]
+        return TranslatedColumn({}, doubts=[], roles=roles, programs=[(programs, cell.rows)])
 
     def _encode(self, field: str, values: list[Value | Absence | None]) -> FieldCells:
         if not is_stored_as_text(field):
