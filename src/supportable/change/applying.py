@@ -67,9 +67,8 @@ def apply_change(deployment: Deployment, change: Change) -> Deployment:
         after = after.without(set(discontinued_editions(after)).difference(change.facts))
     after = derive_again(after, newer=[*change.facts, *change.dropped], before=deployment)
     # The application stays, even if it was known only from a build that an update has replaced.
-    application = {
-        field: cleared.values[field] for field in (field_names.WORKLOAD_PRODUCT, field_names.WORKLOAD_RELEASE) if field in cleared.values
-    }
+    application_fields = (field_names.WORKLOAD_PRODUCT, field_names.WORKLOAD_RELEASE)
+    application = {field: cleared.values[field] for field in application_fields if field in cleared.values}
     lost = {field: value for field, value in application.items() if field not in after.facts}
     return derive(_with_values(after, lost, source)) if lost else after
 
@@ -111,13 +110,11 @@ def _list_outdated(node: Facts, facts: Facts) -> set[str]:
 
 def _without_mentions(deployment: Deployment, fields: Collection[str]) -> Deployment:
     """Remove what typed words, and files that name no machine, said about some fields."""
-    phrases = [
-        phrase for phrase in deployment.parsed_phrases if phrase.field not in fields and dict(phrase.values).keys().isdisjoint(fields)
-    ]
+    phrases = [phrase for phrase in deployment.parsed_phrases if phrase.field not in fields]
+    phrases = [phrase for phrase in phrases if dict(phrase.values).keys().isdisjoint(fields)]
     unattributed = [observation for observation in deployment.unattributed if observation.field not in fields]
-    return deployment._replace(
-        parsed_phrases=tuple(phrases), unattributed=tuple(unattributed), unclear_inputs=remaining_doubts(deployment, fields)
-    )
+    doubts = remaining_doubts(deployment, fields)
+    return deployment._replace(parsed_phrases=tuple(phrases), unattributed=tuple(unattributed), unclear_inputs=doubts)
 
 
 def _with_values(deployment: Deployment, values: Facts, source: Source) -> Deployment:

@@ -65,7 +65,6 @@ class StateChecker:
         self._checked: list[CheckedState] = []
 
     def on(self, day: str) -> StateChecker:
-        """Return the checker for another date."""
         return StateChecker(self.reading, self.question._replace(as_of=day), self.packs_for, self.issuers)
 
     def check(self, deployment: Deployment) -> CheckedState:

@@ -121,9 +121,8 @@ def _find_obstacle(upgrade: Upgrade, upgrade_path: HopChain) -> Ruling | None:
     """Return what stands in the direct way: the need for a new cluster, another release first, or a prerequisite that is not met."""
     if upgrade_path.procedure is not None and upgrade_path.procedure.not_in_place:
         why = " ".join(make_checklist(upgrade_path.procedure, ()).warnings) or upgrade_path.procedure.how
-        return Ruling(
-            Permission.FORBIDDEN, (cite_as_reason(why, upgrade_path.procedure.source),), _only_on_new_nodes(upgrade), has_other_way=True
-        )
+        reason = cite_as_reason(why, upgrade_path.procedure.source)
+        return Ruling(Permission.FORBIDDEN, (reason,), _only_on_new_nodes(upgrade), has_other_way=True)
     rulings = []
     stops = _name_stops(upgrade, upgrade_path)
     for hop in upgrade_path.through:

@@ -94,9 +94,8 @@ def _upgrade_first_node(upgrade: Upgrade) -> Deployment:
     during = fill_missing_nodes(during).deployment
     first, *others = during.nodes or (item_of("node 1", {}),)
     others = others or [first._replace(name="another node")]
-    fields = (
-        {NODE_WORKLOAD_RELEASE: WORKLOAD_RELEASE} if upgrade.field == WORKLOAD_RELEASE else {level: level for level in upgrade.part.levels}
-    )
+    is_application = upgrade.field == WORKLOAD_RELEASE
+    fields = {NODE_WORKLOAD_RELEASE: WORKLOAD_RELEASE} if is_application else {level: level for level in upgrade.part.levels}
     waiting = [_with_release(node, fields, upgrade.old) for node in others]
     return during.with_nodes([_with_release(first, fields, upgrade.new), *waiting])
 

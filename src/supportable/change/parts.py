@@ -165,12 +165,10 @@ class Comparison(NamedTuple):
 
     @property
     def new_problems(self) -> tuple[Problem, ...]:
-        """The problems that only the changed system has."""
         return self.result.new_problems
 
     @property
     def fixed(self) -> tuple[Problem, ...]:
-        """The problems that the change removes."""
         return self.result.fixed
 
     @property

@@ -33,9 +33,8 @@ def list_unportable(deployment: Deployment, change: Change) -> list[PlatformValu
         entries = [entry for entry in entries if _works_on(entry, old)] or entries
         if not any(_works_on(entry, new) for entry in entries):
             # The name is in the user's own words, if there are any.
-            typed = (
-                phrase.typed for phrase in deployment.parsed_phrases if (field, entries[0].value) in phrase.values and not phrase.implied
-            )
+            phrases = (phrase for phrase in deployment.parsed_phrases if not phrase.implied)
+            typed = (phrase.typed for phrase in phrases if (field, entries[0].value) in phrase.values)
             unportable.append(entries[0]._replace(name=next(typed, "")))
     return unportable
 

@@ -85,9 +85,8 @@ def _buy_for_named_product(product: str, offer_values: Facts) -> Facts:
 def _buy_for_products_in_need(typed_text: str, offer_values: Facts, assessment: RuleEvaluation, today: str) -> Change:
     needed_from = _find_first_days_of_need(offer_values, assessment, today)
     if not needed_from:
-        raise NotOffered(
-            f"no rule here knows `{typed_text}` for this system", hint="the plan for the system names the extended support on sale"
-        )
+        hint = "the plan for the system names the extended support on sale"
+        raise NotOffered(f"no rule here knows `{typed_text}` for this system", hint=hint)
     # If no product needs the offer soon, it is for the first that does.
     horizon = max(add_days(today, SOON_DAYS), min(needed_from.values()))
     facts = {field: value for field, value in offer_values.items() if field in needed_from and needed_from[field] <= horizon}

@@ -141,9 +141,8 @@ def _read_as_file(value: str, key: str, text: str) -> Deployment:
         deployment = deployment_from({top: content})
     except DeploymentFileError as error:
         suggestion = nearest(key, FIELDS)
-        raise _not_understood(
-            text, f"did you mean `{suggestion}`?" if suggestion else error.hint, form_hint="" if suggestion else _HINT_IN_A_FORM
-        ) from None
+        hint = f"did you mean `{suggestion}`?" if suggestion else error.hint
+        raise _not_understood(text, hint, form_hint="" if suggestion else _HINT_IN_A_FORM) from None
     if any(not phrase.values for phrase in deployment.parsed_phrases):
         is_unknown_key = any(phrase.field == UNKNOWN_KEY for phrase in deployment.parsed_phrases)
         suggestion = nearest(key, FIELDS) if is_unknown_key else None
@@ -237,9 +236,8 @@ def _interpret_for_node(change: Change, node: Facts, today: str) -> Change:
 
 
 def _may_be_guest(node: Facts) -> bool:
-    runs_hypervisor = any(
-        node.get(field) in FIELDS[HYPERVISOR].values for field in (WORKLOAD_PRODUCT, OS_RELEASE) if node.get(field) != "other"
-    )
+    software = (node.get(WORKLOAD_PRODUCT), node.get(OS_RELEASE))
+    runs_hypervisor = any(name in FIELDS[HYPERVISOR].values for name in software if name != "other")
     return bool(node.get(VIRTUAL, not runs_hypervisor))
 
 

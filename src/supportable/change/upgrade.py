@@ -94,11 +94,8 @@ class Upgrade(NamedTuple):
 
     @property
     def replaces_product(self) -> bool:
-        """Whether another product takes the place of the old one."""
         if self.field == field_names.OS_RELEASE:
-            return field_names.OS_RELEASE in self.old and family_of(self.old[field_names.OS_RELEASE]) != family_of(
-                self.new[field_names.OS_RELEASE]
-            )
+            return self.field in self.old and family_of(self.old[self.field]) != family_of(self.new[self.field])
         return self.field == self.part.product
 
     @property
@@ -138,7 +135,6 @@ class Upgrade(NamedTuple):
 
     @property
     def goes_back(self) -> bool:
-        """Whether it leads to an earlier release."""
         old = self.old.get(self.field)
         return self.field != field_names.EDITION and old is not None and is_later(self.field, self.new[self.field], old)
 

@@ -1,7 +1,6 @@
 """Applies a plan to a deployment file: reads it, rewrites it, shows the diff and saves it.
 
 Only the facts in which the plan's result differs from its start are changed in the file.
-A `FactRef` is a field with the name of its item, such as `("nodes.os.release", "n1")`; the name is `None` for a field of the whole system.
 A *topic* is a field for something that the system uses, such as BitLocker.
 
 Only `save` writes. The file may be edited while the user reviews the diff, so `save` first checks that it is unchanged.
@@ -63,9 +62,8 @@ def apply_to_file(planned: Planned, path: Path) -> Rewriting:
     # Beside programs, the main application is one name among others, and stays that.
     fields_in_name = list_fields_in_name(rewrite(path, {}).old, path.name)
     has_new_name = any(field in fields_in_name for field, _ in values)
-    main_facts = {
-        field: value for field, value in advice.phases[-1].result.node_views()[0].items() if field in fields_in_name and has_new_name
-    }
+    last_node = advice.phases[-1].result.node_views()[0]
+    main_facts = {field: value for field, value in last_node.items() if field in fields_in_name and has_new_name}
     rewritten = rewrite(path, {(field, item): value for (field, item), value in values.items() if field not in fields_in_name})
     new = with_new_names(rewritten.new, path.name, advice.start.programs, advice.steps, main_facts)
     _require_valid_file(path.name, new)
@@ -177,9 +175,8 @@ def save(rewritten: Rewriting) -> None:
     if rewritten.new == rewritten.old:
         return
     if _read(rewritten.path).text != rewritten.old:
-        raise SupportableError(
-            f"`{rewritten.path}` has changed since it was read", hint="nothing was written; review the file and run the command again"
-        )
+        hint = "nothing was written; review the file and run the command again"
+        raise SupportableError(f"`{rewritten.path}` has changed since it was read", hint=hint)
     if not os.access(rewritten.path, os.W_OK):
         raise SupportableError(f"`{rewritten.path}` is write-protected", hint="nothing was written; make it writable, or specify a copy")
     save_files([(rewritten.path, rewritten.encoding.encode(rewritten.new))], replace=True, private=False)

@@ -85,9 +85,8 @@ def _plan_reading(reading: Reading, request: Request, question: PolicyQuery, on_
     planned = planning.plan(deployment, on_progress=on_progress or _ignore_progress)
     if planned.ended_targets:
         # People name the next release even if it has ended, because it is often a required stop. The usual plan leads through those.
-        usual_plan = _plan_reading(
-            reading, request._replace(want=without_ended(request.want, planned.ended_targets)), question, on_progress
-        )
+        want = without_ended(request.want, planned.ended_targets)
+        usual_plan = _plan_reading(reading, request._replace(want=want), question, on_progress)
         return usual_plan._replace(limits=request.limits, ended_targets=planned.ended_targets)
     return planned._replace(read=reading.read, unread=reading.unread)
 
@@ -159,9 +158,8 @@ class Planning(SharedWork):
         def plan_main(request: Request, main: Deployment, *, among_many: bool = False) -> Planned:
             return self.with_request(request)._plan_main_application(main, on_progress, before=None, among_many=among_many)
 
-        return plan_with_programs(
-            self, partial(self._cached_main_plan, plan_main) if among_many else plan_main, deployment, among_many=among_many
-        )
+        main_planner = partial(self._cached_main_plan, plan_main) if among_many else plan_main
+        return plan_with_programs(self, main_planner, deployment, among_many=among_many)
 
     def _cached_main_plan(
         self, plan_main: Callable[..., Planned], request: Request, main: Deployment, *, among_many: bool = False

@@ -1,12 +1,12 @@
 """Decides from trials whether an issue is reproduced, not reproduced or undecided, with error rates that hold however often one checks.
 
-A trial is one attempt to make the issue appear. With the default `TrialThresholds`, an appearance in the first 29 trials gives "reproduced", and none
-gives "not reproduced". That means that the issue appears at a rate below `TrialThresholds.rate`. An issue that appears at that rate or more often gets
-this result with probability at most `TrialThresholds.alpha`.
+A trial is one attempt to make the issue appear. With the default `goal`, an appearance in the first 29 trials gives "reproduced", and none
+gives "not reproduced". That means that the issue appears at a rate below `goal.rate`. An issue that appears at that rate or more often gets
+this result with probability at most `goal.alpha`.
 
 This is Wald's sequential likelihood ratio test (Wald 1945; see `walk.py`) with the boundaries 1/beta and 1/alpha. These guarantee each
 error rate (Ville 1939), whereas Wald's slightly closer boundaries guarantee only their sum. For a true rate between the background and
-`TrialThresholds.rate`, either result is possible.
+`goal.rate`, either result is possible.
 """
 
 from __future__ import annotations

@@ -1,7 +1,7 @@
 """The goal of a series of trials: how rare an issue they must detect, and which risks of a wrong result are acceptable.
 
-A trial is one attempt to reproduce an issue. `TrialThresholds(rate=0.1, alpha=0.05)` means: an issue that appears in one attempt in ten may be called
-"not reproduced" at most 5 % of the time.
+A trial is one attempt to reproduce an issue. `TrialThresholds(rate=0.1, alpha=0.05)` means: an issue that appears in one attempt in ten
+may be called "not reproduced" at most 5 % of the time.
 """
 
 from __future__ import annotations
@@ -76,10 +76,8 @@ def check_possible(goal: TrialThresholds) -> None:
     if not 0 <= goal.background < 1:
         raise UsageError(f"background `{goal.background:g}` is not between 0 and 1", hint="omit it if nothing else causes the symptom")
     if goal.background >= goal.rate:
-        raise UsageError(
-            f"rate `{goal.rate:g}` is not above background `{goal.background:g}`",
-            hint="the rate to detect must be higher than the rate at which the symptom occurs for other reasons",
-        )
+        hint = "the rate to detect must be higher than the rate at which the symptom occurs for other reasons"
+        raise UsageError(f"rate `{goal.rate:g}` is not above background `{goal.background:g}`", hint=hint)
     for name, risk in (("alpha", goal.alpha), ("beta", goal.beta)):
         if not 0 < risk <= 0.5:
             raise UsageError(f"{name} `{risk:g}` is not between 0 and 0.5", hint=f"use `--{name} 0.05` for one wrong result in twenty")

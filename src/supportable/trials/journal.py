@@ -144,7 +144,6 @@ def _check_same_lab(contents: JournalContents, lab: Lab, path: Path) -> None:
 
 
 def _parse_journal(data: bytes, path: Path) -> JournalContents:
-    """Parse the complete lines of a journal."""
     header: Mapping[str, object] | None = None
     trials: dict[int, Trial] = {}
     open_trials: dict[int, str] = {}

@@ -66,7 +66,6 @@ class Lab(NamedTuple):
     limits_s: tuple[tuple[str, float], ...] = tuple(LIMITS_S.items())
 
     def limit_s(self, step: str) -> float:
-        """Return the time limit of a step in seconds."""
         return dict(self.limits_s)[step]
 
 

@@ -243,7 +243,7 @@ class _TrialRunner:
         return "" if result.exit_code == 0 else f"`{step}` {result.sentence}"
 
     def _save_output(self, steps: _Steps, subfolder: str) -> tuple[TrialEvidence, ...]:
-        """Save the output and exit status of the commands in the subfolder `subfolder`. Empty outputs get no file."""
+        """Save the output and exit status of the commands in a subfolder. Empty outputs get no file."""
         if not steps.results:
             return ()
         files: list[TrialEvidence] = []

@@ -12,7 +12,6 @@ APPEARED = "appeared"
 NOT_APPEARED = "not-appeared"
 NO_OUTCOME = "no-outcome"
 OUTCOMES = (APPEARED, NOT_APPEARED, NO_OUTCOME)
-"""The possible outcomes of a trial."""
 
 
 class TrialEvidence(NamedTuple):

@@ -137,9 +137,8 @@ def _vendor_lines(vendor: VendorBlockers, width: int) -> Iterator[str]:
 
 def _change_lines(blocker: BlockingRule, width: int) -> Iterator[str]:
     finding = blocker.finding
-    yield from wrap_lines(
-        f"{finding.clause.id} limits the level to {blocker.tier.level.word} ({printable(blocker.tier.label)})", width, 2, 4
-    )
+    tier = blocker.tier
+    yield from wrap_lines(f"{finding.clause.id} limits the level to {tier.level.word} ({printable(tier.label)})", width, 2, 4)
     quote, place = cite_clause(finding.clause, finding.pack)
     yield from wrap_lines(f'"{quote}"' if quote else printable(finding.clause.says), width, 4, 5)
     yield from wrap_lines(place, width, 4, 4)

@@ -24,7 +24,6 @@ from supportable.waivers.table_edits import TableEditor
 from supportable.waivers.value_edits import list_variants, operator_for, value_of
 
 REWORDINGS_MAX = 4
-"""The maximum number of rewordings per condition."""
 _TRIED_MAX = 200
 
 

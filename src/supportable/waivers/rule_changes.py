@@ -34,8 +34,8 @@ Changing the requirement is the smallest concession for a vendor, followed by it
 class RuleChange(NamedTuple):
     """A modified clause with its modified tables and the edits that produce them.
 
-    `part` is one of `CLAUSE_PARTS`. `also` lists other blocking clauses, and `missing` the facts needed to confirm that the
-    clause is then met. `clause.applies` is the clause's own condition, without precedence.
+    `part` is one of `CLAUSE_PARTS`. `also` lists other blocking clauses that it resolves, and `missing` the facts needed to confirm that
+    the clause is then met. `clause.applies` is the clause's own condition, without precedence.
     """
 
     part: str
@@ -47,7 +47,6 @@ class RuleChange(NamedTuple):
 
     @property
     def waives(self) -> bool:
-        """Whether the whole clause is waived."""
         return self.part == "waived"
 
 

@@ -96,9 +96,8 @@ def _find_clause_finding(clause: str, verdicts: Sequence[Verdict], packs: Sequen
     if clause in set_aside:
         raise UsageError(f"`{clause}` is not in effect: {set_aside[clause]}", hint="use `--as-of` and `--known` to choose other dates")
     closest = nearest(clause, clause_ids)
-    raise UsageError(
-        f"unknown rule `{clause}`", hint=f"did you mean `{closest}`?" if closest else "to list all rules: `supportable policy show`"
-    )
+    hint = f"did you mean `{closest}`?" if closest else "to list all rules: `supportable policy show`"
+    raise UsageError(f"unknown rule `{clause}`", hint=hint)
 
 
 def _check_blocks(finding: Finding, level: Level, name: str, waiver_statuses: Sequence[WaiverStatus]) -> None:
@@ -113,9 +112,8 @@ def _check_blocks(finding: Finding, level: Level, name: str, waiver_statuses: Se
         raise UsageError(f"`{clause.id}` is met for `{name}`: no exception is needed", hint=list_hint)
     if finding.outcome == "unknown":
         fields = ", ".join(dict.fromkeys(f"`{read.field}`" for read in finding.missing)) or "more information"
-        raise UsageError(
-            f"`{clause.id}` was not checked for `{name}`: it needs {fields}", hint="provide this information first; the rule may be met"
-        )
+        hint = "provide this information first; the rule may be met"
+        raise UsageError(f"`{clause.id}` was not checked for `{name}`: it needs {fields}", hint=hint)
     cap = finding.pack.tier(clause.caps or "").level
     if cap >= level:
         raise UsageError(f"`{clause.id}` limits the level to {cap.word}, so it does not block {level.word}", hint=list_hint)

@@ -152,12 +152,8 @@ def _name_products(facts: KnownValues) -> Iterator[tuple[str, str]]:
     if WORKLOAD_RELEASE in facts:
         # A release implies its product.
         facts = {**parse_names(name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])).fields, **facts}
-    for part, field in (
-        (WORKLOAD_RELEASE, WORKLOAD_PRODUCT),
-        (OS_RELEASE, OS_RELEASE),
-        (HYPERVISOR, HYPERVISOR),
-        (CLUSTER_SOFTWARE, CLUSTER_SOFTWARE),
-    ):
+    for part in (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR, CLUSTER_SOFTWARE):
+        field = WORKLOAD_PRODUCT if part == WORKLOAD_RELEASE else part
         value = facts.get(field)
         if not isinstance(value, str) or value == "other":
             continue

@@ -104,7 +104,6 @@ class RequestedPlan(NamedTuple):
     """Today's system, and what the words ask of its plan."""
 
     reading: Reading
-    """Today's system."""
     target: LevelValues
     in_place: bool = False
     unread_limits: tuple[UnreadLimit, ...] = ()
@@ -133,10 +132,7 @@ class RequestedPlan(NamedTuple):
         return make.plan(reading._replace(deployment=system), request, question, on_progress)
 
     def add_to(self, request: Request, spell: Spell = _spell_command) -> Request:
-        """Return a request with what the words ask for. Its own options outrank them.
-
-        `spell` makes a command from arguments.
-        """
+        """Return a request with what the words ask for. Its own options outrank them."""
         options = request.limits
         fixed_by_options = set(options.fields_by_option.values())
         wanted = self._find_wanted(fixed_by_options)
@@ -187,10 +183,7 @@ def _add_unread(system: Deployment, clauses: Sequence[str]) -> Deployment:
 
 
 def read_request(text: str, question: PolicyQuery) -> RequestedPlan:
-    """Return the system as it is today, with the target and limits that a text names.
-
-    Raise `UsageError` unless it is one system.
-    """
+    """Return the system as it is today, with the target and limits that a text names. Raise `UsageError` unless it is one system."""
     today = question.as_of
     typed = " ".join(redact_typed(text).split())
     described, limits = split_limits(typed, today)

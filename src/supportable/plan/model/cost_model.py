@@ -61,9 +61,8 @@ class WorkKind(NamedTuple):
 class CostModel(NamedTuple):
     """The kinds of work, the moves by field, the weights of the price components, and the compatibility rules.
 
-    `unchangeable` says why a field cannot be changed. `identity_fields` identify a deployment, and a plan never guesses them. A plan may
-    assume the `usual_values` for an unknown field at no extra cost. `unreleased_values` are those released after `day`, which `for_day`
-    sets.
+    `unchangeable` has the reason for each such field. A plan never guesses the `identity_fields`, but may assume the `usual_values` for
+    an unknown field at no extra cost. `for_day` sets `day`, and the `unreleased_values` on it.
     """
 
     work: Mapping[str, WorkKind]
@@ -127,7 +126,6 @@ MINOR_STEPS_MAX = 3
 """Minor releases are cumulative, so skipping many must not cost more than a new major release."""
 
 CHECK_WORK = "look"
-"""The kind of work that finds out a fact."""
 
 UNUSUAL_WORK = "unusual"
 """The surcharge for relying on an unusual value."""

@@ -35,12 +35,10 @@ class PacksByDay:
             if issuers is None or compiled.pack.issuer in issuers:
                 if position not in self._dated:
                     full_pack = self._cache.whole(self._folders[position])
-                    (selected_pack,) = narrow_packs(
-                        [full_pack], [doc.id for doc in full_pack.documents if doc.id in self.question.documents]
-                    )
-                    self._dated[position] = PackHistory(
-                        with_topics(selected_pack, self._topics), self._load_even_if_skipped(position), None, self.question.known
-                    )
+                    document_ids = [doc.id for doc in full_pack.documents if doc.id in self.question.documents]
+                    (selected_pack,) = narrow_packs([full_pack], document_ids)
+                    pack = with_topics(selected_pack, self._topics)
+                    self._dated[position] = PackHistory(pack, self._load_even_if_skipped(position), None, self.question.known)
                 yield self._dated[position]
 
     def on(self, day: str, issuers: Collection[str] | None = None) -> list[Compiled]:

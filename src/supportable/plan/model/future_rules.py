@@ -29,11 +29,8 @@ def later_packs(
     # Extended support also ends, so include the later date's offers and the requirements that they lift.
     lifted = {name for compiled in current_packs for clause in compiled.pack.clauses if clause.offer for name in clause.offer.lifts}
     for compiled in future_packs:
-        changed = (
-            clause
-            for clause in _find_changed_requirements(current_by_id[compiled.pack.id], compiled.pack, lifted)
-            if clause.id not in without
-        )
+        requirements = _find_changed_requirements(current_by_id[compiled.pack.id], compiled.pack, lifted)
+        changed = (clause for clause in requirements if clause.id not in without)
         clauses = tuple(clause for clause in changed if only is None or clause.id in only)
         clauses += tuple(clause for clause in compiled.pack.clauses if clause.offer is not None)
         if clauses:

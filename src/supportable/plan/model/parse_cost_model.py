@@ -36,7 +36,7 @@ _FIELDS_HINT = "All fields: `supportable facts --fields`"
 
 
 def parse_overrides(tree: YamlNode, base: CostModel, problems: Problems) -> CostModel:
-    """Return the base model `base`, overridden by the entries of a tree."""
+    """Return the base model, overridden by the entries of a tree."""
     if not isinstance(tree, YamlMapping):
         problems.add("a cost model must be a mapping", tree.place, "start with `model: NAME`; see `docs/reference/cost-model.md`")
         return base
@@ -110,9 +110,8 @@ def _parse_usual_values(tree: YamlMapping, problems: Problems) -> dict[str, tupl
     usual = {}
     for key, node in _section_entries(tree, "usual", problems):
         if is_field(key.text, key.place, problems):
-            usual[key.text] = parse_moves.parse_value_list(
-                key.text, _with_identifiers(node, key.text), f"`usual` for `{key.text}`", problems
-            )
+            values = _with_identifiers(node, key.text)
+            usual[key.text] = parse_moves.parse_value_list(key.text, values, f"`usual` for `{key.text}`", problems)
     return usual
 
 
@@ -135,9 +134,8 @@ def _parse_rules(tree: YamlMapping, problems: Problems) -> list[CompatibilityRul
         if before_node is not None:
             hint = "write the first date on which the rule no longer applies as YYYY-MM-DD"
             before = date_of(before_node, "`before` is not a date", hint, problems)
-        rules.append(
-            CompatibilityRule(id=key.text, applies=applies, requires=requires, why=why.text if why is not None else "", before=before)
-        )
+        reason = why.text if why is not None else ""
+        rules.append(CompatibilityRule(id=key.text, applies=applies, requires=requires, why=reason, before=before))
     return rules
 
 
@@ -150,14 +148,13 @@ def _parse_work(tree: YamlMapping, problems: Problems) -> dict[str, WorkKind]:
         check_keys(node, _WORK_KEYS, problems)
         says, further = required_scalar(node, "says", problems), node.get("further")
         price_table = YamlMapping([(part, value) for part, value in node.pairs if part.text in PRICE_KEYS], node.place)
+        offline_hint = "write `takes_node_out: true` if the work takes a node offline"
         work[key.text] = WorkKind(
             name=key.text,
             says=says.text if says else "",
             price=_parse_price(price_table, problems),
             further=_parse_price(further, problems) if further is not None else Price(),
-            takes_node_out=parse_moves.parse_true_or_false(
-                node, "takes_node_out", "write `takes_node_out: true` if the work takes a node offline", problems
-            ),
+            takes_node_out=parse_moves.parse_true_or_false(node, "takes_node_out", offline_hint, problems),
         )
     for special, general in _SPECIAL_CASES.items():
         if general in work:

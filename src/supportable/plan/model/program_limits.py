@@ -57,9 +57,5 @@ def find_named_programs(name: str, deployment: Deployment | None) -> list[Progra
 def is_other_instance(program: Program, system: Deployment) -> bool:
     """Return whether a program is upgraded like the main application. It has the same product, and is no tool's database."""
     facts = read_application(program.full_name)
-    return (
-        bool(facts)
-        and facts[WORKLOAD_PRODUCT] == system.values.get(WORKLOAD_PRODUCT)
-        and facts.get(EDITION) != EXPRESS
-        and not program.node
-    )
+    has_same_product = bool(facts) and facts[WORKLOAD_PRODUCT] == system.values.get(WORKLOAD_PRODUCT)
+    return has_same_product and facts.get(EDITION) != EXPRESS and not program.node

@@ -19,9 +19,8 @@ def on_successor(deployment: Deployment, model: CostModel) -> Deployment | None:
     """Return the deployment on the newest release of the family that replaces its own; `None` if that is not discontinued."""
     move = model.moves.get(OS_RELEASE)
     successors = dict(move.successors) if move is not None else {}
-    available = [
-        value for value in long_term_only(OS_RELEASE, FIELDS[OS_RELEASE].values) if value not in model.unreleased_values.get(OS_RELEASE, ())
-    ]
+    unreleased = model.unreleased_values.get(OS_RELEASE, ())
+    available = [value for value in long_term_only(OS_RELEASE, FIELDS[OS_RELEASE].values) if value not in unreleased]
     newest = {family_of(value): value for value in available} if successors else {}
     chosen: dict[FactRef, Value] = {}
     for node in deployment.nodes:

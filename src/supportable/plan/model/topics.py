@@ -35,9 +35,8 @@ def with_topic_moves(model: CostModel, topics: Collection[str], packs: Iterable[
     compared = {condition.field for condition in conditions if isinstance(condition, Is | Order)}
     moves = {topic: _default_move(topic, compared=topic in compared) for topic in sorted(topics) if topic not in model.unchangeable}
     # A pack's move may name only the kind of work. It then gets general words for its step.
-    moves_with_titles = {
-        topic: move._replace(does=describe_any_fix(topic)) for topic, move in model.moves.items() if topic in topics and not move.does
-    }
+    untitled = {topic: move for topic, move in model.moves.items() if topic in topics and not move.does}
+    moves_with_titles = {topic: move._replace(does=describe_any_fix(topic)) for topic, move in untitled.items()}
     return model._replace(moves={**moves, **model.moves, **moves_with_titles})
 
 

@@ -1,6 +1,6 @@
 """Renders the summary of a plan as a Mermaid flowchart: the answer, the steps by deadline, and the resulting status.
 
-`mermaid` renders the detailed chart. Text from evidence or documents appears only in escaped labels.
+`mermaid.py` renders the detailed chart. Text from evidence or documents appears only in escaped labels.
 """
 
 from __future__ import annotations

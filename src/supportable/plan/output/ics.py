@@ -25,9 +25,8 @@ def render(planned: Planned) -> str:
     # A phase replaces the rollout steps that are due on the same date.
     events = {entry.identity: entry for entry in (*_rollout_events(planned, summary), *_advice_events(planned, summary))}
     reasons = [summary.headline, summary.answer, *(blocker.text for blocker in summary.obstacles)]
-    note = CalendarEntry(
-        _identity(planned, planned.as_of, "deadline"), planned.as_of, f"{summary.name} - no step has a deadline", "\n".join(reasons)
-    )
+    title = f"{summary.name} - no step has a deadline"
+    note = CalendarEntry(_identity(planned, planned.as_of, "deadline"), planned.as_of, title, "\n".join(reasons))
     calendar = Calendar(name=f"Plan for {summary.name}", product="plan", domain="plan.supportable", stamp=planned.known)
     return write_calendar(calendar, sorted(events.values(), key=lambda entry: (entry.day, entry.identity)), if_empty=note)
 

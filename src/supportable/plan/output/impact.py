@@ -86,9 +86,8 @@ def list_interruptions(
     if scheduled.hosts and not scheduled.in_place:
         return [_GUESTS_MOVE]
     if scheduled.beside or (procedure is not None and procedure.beside):
-        return [
-            Interruption(f"cutover to the new {'machine' if is_single_machine else 'cluster'}", "Expect an interruption at the cutover.")
-        ]
+        new = "machine" if is_single_machine else "cluster"
+        return [Interruption(f"cutover to the new {new}", "Expect an interruption at the cutover.")]
     stated = _list_for_procedure(procedure, is_on_hosts=scheduled.hosts, is_single_machine=is_single_machine) if procedure else []
     return stated or [_describe_effects(fix_effects, is_single_machine=is_single_machine)]
 
@@ -100,11 +99,8 @@ def _list_for_procedure(procedure: Procedure, *, is_on_hosts: bool, is_single_ma
     elif procedure.rolling and is_on_hosts:
         interruptions.append(_HOSTS_RESTART)
     elif procedure.rolling is not None:
-        interruptions.append(
-            _describe_effects(
-                Effects(impact=Impact.FAILOVER if procedure.rolling else Impact.CLUSTER_STOP), is_single_machine=is_single_machine
-            )
-        )
+        impact = Impact.FAILOVER if procedure.rolling else Impact.CLUSTER_STOP
+        interruptions.append(_describe_effects(Effects(impact=impact), is_single_machine=is_single_machine))
     if procedure.impact is Impact.NODE_RESTART and is_on_hosts:
         interruptions.append(_HOSTS_RESTART)
     elif procedure.impact is not None:

@@ -28,7 +28,8 @@ def render(planned: Planned) -> str:
 
 def _lines(details: PlanDetails, path: RolloutLines | None, later_phases: Sequence[PhaseSummary]) -> Iterator[str]:
     now = [f"{levels.issuer}: {levels.now}" for levels in details.levels_by_issuer] or ["no document applies"]
-    yield f"now[{mermaid_label([details.name, details.target, *now])}]:::{worst_of(levels.now_state for levels in details.levels_by_issuer)}"
+    state = worst_of(levels.now_state for levels in details.levels_by_issuer)
+    yield f"now[{mermaid_label([details.name, details.target, *now])}]:::{state}"
     if details.has_plan:
         yield from _chain(details, path, later_phases)
     else:

@@ -30,10 +30,8 @@ def summarise_rollout(
 ) -> tuple[tuple[str, ...], str]:
     """Return one line per stage, and the remarks on the rollout, which begin with the prerequisites that are not met."""
     stages, remarks = _stages_and_status(path, steps, is_single_machine=is_single_machine, has_problems=has_problems)
-    prerequisites = (prerequisite for step in steps for prerequisite in step.prerequisites)
-    unmet = dict.fromkeys(
-        printable(prerequisite.sentence) for prerequisite in prerequisites if prerequisite.state is PrerequisiteState.CONTRADICTED
-    )
+    notes = (note for step in steps for note in step.prerequisites)
+    unmet = dict.fromkeys(printable(note.sentence) for note in notes if note.state is PrerequisiteState.CONTRADICTED)
     return stages, " ".join([*unmet, remarks])
 
 
@@ -52,9 +50,8 @@ def _stages_and_status(
         if has_problems and not path.start.met:
             remark += " The old one is not fully supported until then."
         return (), remark
-    due = [
-        f"Complete stage {_stage_number(path, deadline.step)} by {day_in_words(deadline.day)}." for deadline in list_step_deadlines(path)
-    ]
+    deadlines = list_step_deadlines(path)
+    due = [f"Complete stage {_stage_number(path, deadline.step)} by {day_in_words(deadline.day)}." for deadline in deadlines]
     return tuple(_stage_lines(path)), " ".join([_describe_status(path), *due])
 
 

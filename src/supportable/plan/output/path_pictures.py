@@ -100,7 +100,7 @@ class Picture(NamedTuple):
 
 
 def lay_out_rollout(path: Rollout) -> Picture | None:
-    """Return the picture of a path; `None` where it has no step."""
+    """Return the picture of a rollout; `None` where it has no step."""
     if not path.stages:
         return None
     columns = (*path.states, path.end)

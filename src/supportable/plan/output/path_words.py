@@ -100,7 +100,6 @@ class RolloutLines(NamedTuple):
 
     @property
     def start_lines(self) -> list[str]:
-        """The status before the first step."""
         return self.start.lines("at the start")
 
 

@@ -25,10 +25,8 @@ def describe_start(stack: Sequence[StackRow], advice: Advice) -> str:
 
 def _with_minor_release(row: StackRow, advice: Advice) -> StackRow:
     nodes = [node for name, node in list_members(advice.start).items() if row.nodes is None or name in row.nodes]
-    nodes_with_minor = [
-        node for node in nodes if OS_MINOR_RELEASE in node and OS_RELEASE in node and name_of(OS_RELEASE, node[OS_RELEASE]) == row.product
-    ]
-    names = list(dict.fromkeys(release_name(OS_MINOR_RELEASE, node) for node in nodes_with_minor))
+    on_this_os = [node for node in nodes if OS_RELEASE in node and name_of(OS_RELEASE, node[OS_RELEASE]) == row.product]
+    names = list(dict.fromkeys(release_name(OS_MINOR_RELEASE, node) for node in on_this_os if OS_MINOR_RELEASE in node))
     return row._replace(product=joined(names) or row.product)
 
 

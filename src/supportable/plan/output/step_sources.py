@@ -81,6 +81,5 @@ def cite_step(
 
 
 def _find_document(clause: Clause, pack: Pack) -> list[ProcedureSource]:
-    return [
-        ProcedureSource(document.title, document.address or "") for document in pack.documents if document.id == clause.citation.document
-    ]
+    cited = [document for document in pack.documents if document.id == clause.citation.document]
+    return [ProcedureSource(document.title, document.address or "") for document in cited]

@@ -110,9 +110,8 @@ class StepWords:
     def _gather_from_packs(self, scheduled: ScheduledStep, needed_parts: Sequence[WorkPhase]) -> Checklist:
         """Return what the rules and the procedures of the packs say about a step."""
         procedure_checklist = _make_printable(make_checklist(scheduled.procedure, scheduled.prerequisites, needed_parts))
-        return instructions.add_own_work(
-            scheduled, instructions.join_checklists(self._fixes.list_instructions(scheduled), procedure_checklist)
-        )
+        checklist = instructions.join_checklists(self._fixes.list_instructions(scheduled), procedure_checklist)
+        return instructions.add_own_work(scheduled, checklist)
 
     def _estimate(self, scheduled: ScheduledStep) -> str:
         per = ""
@@ -125,7 +124,6 @@ class StepWords:
         return describe_estimate(scheduled.price, per=per, may_interrupt=may_interrupt)
 
     def title(self, scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> str:
-        """Return a step's title: the action and the machines that it affects."""
         return write_title(scheduled, phase, self._machines, self._fixes.find_title(scheduled))
 
     def after(self, answer: Answer) -> str:

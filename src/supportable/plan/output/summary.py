@@ -109,7 +109,6 @@ class PlanSummary(NamedTuple):
 
     @property
     def has_guides(self) -> bool:
-        """Whether a step links to a vendor's procedure."""
         return any(step.guide for step in self.all_steps)
 
     @property
@@ -161,9 +160,8 @@ def _describe_rollout(planned: Planned, advice: Advice) -> tuple[tuple[str, ...]
         return (), ""
     from supportable.plan.output.path_brief import summarise_rollout  # A plan without a rollout needs none of its many words.
 
-    return summarise_rollout(
-        planned.path, advice.leading.steps, is_single_machine=advice.is_single_machine, has_problems=bool(advice.before.findings)
-    )
+    has_problems = bool(advice.before.findings)
+    return summarise_rollout(planned.path, advice.leading.steps, is_single_machine=advice.is_single_machine, has_problems=has_problems)
 
 
 def _list_limits(planned: Planned, advice: Advice) -> Iterator[str]:

@@ -1,6 +1,6 @@
 """Renders a plan as short text: the answer, the ordered steps, the resulting status, and what to check first.
 
-`full` adds the reasons, prices, alternatives and the detailed rollout.
+`full.py` adds the reasons, prices, alternatives and the detailed rollout.
 """
 
 from __future__ import annotations
@@ -17,7 +17,6 @@ from supportable.plan.schedule.planned import Planned
 DUTIES_MAX = HOW_MAX = 3
 
 _TEXT_COLUMN = 5
-"""Columns before the text of a step."""
 _LABEL_WIDTH = 9
 """Columns for the label of a step's part."""
 
@@ -26,14 +25,12 @@ def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
     """Return the report. `whole` adds all instructions, the ways back, all assumptions and sources, and drops the pointers to `--full`."""
     summary = summary_of(planned)
     steps_come_first = bool(summary.phases) and not whole
+    start = wrap_lines(summary.start, width, 0, 2) if steps_come_first else stack_paragraph(summary.stack, width)
     outline = wrap_lines(OUTLINE, width, 0, 2) if summary.has_guides else []
     # Without steps, the stack says what is known of each component.
     for_vendors = [text for text in summary.ask if whole or summary.phases or text not in summary.on_components]
     sections: list[Iterable[str]] = [
-        [
-            *_heading(summary, width),
-            *(wrap_lines(summary.start, width, 0, 2) if steps_come_first else stack_paragraph(summary.stack, width)),
-        ],
+        [*_heading(summary, width), *start],
         wrap_each(summary.limits, width),
         _answer(summary, width),
         wrap_each(summary.urgent, width),

@@ -60,7 +60,7 @@ class Action(NamedTuple):
 
 
 class ActionOrder(NamedTuple):
-    """Actions and their cost.
+    """A route: its actions and their cost.
 
     `is_optimal` says that no rolling order costs less. `broken_rules` are the compatibility rules that excluded some orders.
     """

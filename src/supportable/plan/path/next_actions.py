@@ -8,8 +8,7 @@ The words, which `tasks.py` defines:
 
 - A *task* changes one field, for the whole deployment or on nodes. Its `number` identifies it; its *position* is its place in one
   of those two lists.
-- Its *stations* are the values that it can reach, counted from 1. Its *progress* is the station reached, or 0. Its *goal* is the one to
-reach.
+- Its *stations* are the values that it can reach, counted from 1. Its *progress* is the station reached, or 0; its *goal* the one to reach.
 - A *detour* is a temporary task: it is not needed in the end, and only prepares other tasks, which make it obsolete.
 - A *node state* is the progress of each task on a node. A *point* has the progress of the whole, the number of nodes in each state,
   and `records` of the changes so far, of which some await a validation run.
@@ -58,7 +57,6 @@ class NextActions:
         self._next_states_cache: dict[NodeState, tuple[NodeState, ...]] = {}
 
     def is_node_done(self, state: NodeState) -> bool:
-        """Whether the nodes in a state need no more work."""
         return has_reached(state.progress, self.goals_by_group[state.group])
 
     def list_at(self, point: RolloutPoint, options: RolloutOptions) -> Iterator[Candidate]:
@@ -110,9 +108,7 @@ class NextActions:
 
     def _cutover(self, point: RolloutPoint) -> Iterator[Candidate]:
         """Yield the action that does all remaining work at once."""
-        whole = tuple(
-            (position, goal_station) for position, goal_station in enumerate(self.whole_goal) if point.whole[position] < goal_station
-        )
+        whole = tuple((position, goal) for position, goal in enumerate(self.whole_goal) if point.whole[position] < goal)
         parts = [
             Action(old=state, new=NodeState(state.group, self.goals_by_group[state.group]), node_count=count)
             for state, count in point.nodes

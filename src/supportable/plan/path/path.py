@@ -400,17 +400,14 @@ class _Replay:
             return self._deployment.values.get(field)
         if item in self._items:
             return self._items[item].values.get(field)
-        return next(
-            (owner.values.get(field) for owner in self._deployment.listing(field.partition(".")[0]).items if owner.name == item), None
-        )
+        owners = self._deployment.listing(field.partition(".")[0]).items
+        return next((owner.values.get(field) for owner in owners if owner.name == item), None)
 
     def _validation_changes(self, before: ChangeRecords) -> tuple[StepChange, ...]:
         move = self.tasks.space.model.moves.get(VALIDATED_BY)
         does = move.does if move is not None else ""
-        return tuple(
-            StepChange(field=VALIDATED_BY, item=kind, old=None, new=self.tasks.run, is_direct=True, does=does)
-            for kind in sorted(before.open)
-        )
+        kinds = sorted(before.open)
+        return tuple(StepChange(field=VALIDATED_BY, item=kind, old=None, new=self.tasks.run, is_direct=True, does=does) for kind in kinds)
 
     # The current deployment.
 
@@ -424,10 +421,8 @@ class _Replay:
         online_count = len(self.nodes) - len(self.offline)
         key = (self.whole, present, online_count, self.records)
         if key not in self._evaluations:
-            levels_by_issuer = tuple(
-                IssuerLevels(verdict.issuer, verdict.worst, verdict.best)
-                for verdict in judge(deployment, tasks.space.requirement_set.packs)
-            )
+            verdicts = judge(deployment, tasks.space.requirement_set.packs)
+            levels_by_issuer = tuple(IssuerLevels(verdict.issuer, verdict.worst, verdict.best) for verdict in verdicts)
             numbers = tasks.evaluate(self.whole, present, online_count, self.records).blocking
             failing = _find_failing(tasks.space, deployment)
             unmet = tuple(UnmetRequirement(rule, rule.number in failing) for rule in tasks.space.requirements(numbers))

@@ -21,7 +21,6 @@ DETOUR_MAX = 600
 """The most actions that the search for one detour considers."""
 
 DETOURS_MAX = 6
-"""The most detours tried."""
 
 
 class ChosenRoute(NamedTuple):

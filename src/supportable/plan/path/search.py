@@ -10,14 +10,7 @@ from __future__ import annotations
 
 from heapq import heappop, heappush
 
-from supportable.plan.path.actions import (
-    Action,
-    ActionOrder,
-    RolloutCost,
-    RolloutOptions,
-    after_validation,
-    trace_actions,
-)
+from supportable.plan.path.actions import Action, ActionOrder, RolloutCost, RolloutOptions, after_validation, trace_actions
 from supportable.plan.path.next_actions import Candidate, NextActions, has_reached
 from supportable.plan.path.simulation import Simulation
 from supportable.plan.path.tasks import RolloutPoint, RolloutTasks
@@ -29,6 +22,7 @@ ACTIONS_PER_EVALUATION = 5
 """Evaluating one deployment takes about as long as considering this many actions."""
 
 NO_BOUND = 1 << 40
+_PLAIN_ROLLING = RolloutOptions()
 
 
 class RolloutSearch:
@@ -39,7 +33,7 @@ class RolloutSearch:
         self.simulation = Simulation(tasks)
         self._actions = NextActions(self.simulation)
 
-    def find_best(self, options: RolloutOptions = RolloutOptions(), below: int = NO_BOUND, actions_max: int = ACTIONS_MAX) -> ActionOrder:  # noqa: B008 - a value
+    def find_best(self, options: RolloutOptions = _PLAIN_ROLLING, below: int = NO_BOUND, actions_max: int = ACTIONS_MAX) -> ActionOrder:
         """Return the best route with fewer than `below` steps below the level; its `actions` are `None` if there is none.
 
         After `actions_max` actions the search gives up or, without a bound, continues greedily.
@@ -97,11 +91,8 @@ class RolloutSearch:
         interruptions = 0
         for state, count in point.nodes:
             goal = self._actions.goals_by_group[state.group]
-            remaining = [
-                task
-                for task, station, goal_station in zip(self.tasks.on_nodes, state.progress, goal, strict=True)
-                if station < goal_station
-            ]
+            stations = zip(self.tasks.on_nodes, state.progress, goal, strict=True)
+            remaining = [task for task, station, goal_station in stations if station < goal_station]
             if any(task.takes_out for task in remaining):
                 interruptions += count
                 steps += 2 * count
@@ -113,9 +104,8 @@ class RolloutSearch:
         """Complete the actions that led to a point, once the search has reached its limit."""
         while not self._is_goal(point):
             possible = self._actions.list_at(point, RolloutOptions())
-            candidates = [
-                (action, after, price) for action, after, price in possible if action.whole or action.node_count
-            ]  # No mere validation.
+            # No mere validation.
+            candidates = [(action, after, price) for action, after, price in possible if action.whole or action.node_count]
             if not candidates:
                 return self._route(None, RolloutCost(), best=False)
             action, point, action_cost = min(candidates, key=_greedy_rank)

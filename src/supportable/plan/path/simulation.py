@@ -11,13 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
-from supportable.plan.path.actions import (
-    Action,
-    RolloutCost,
-    after_validation,
-    after_work,
-    move_node,
-)
+from supportable.plan.path.actions import Action, RolloutCost, after_validation, after_work, move_node
 from supportable.plan.path.tasks import ChangeRecords, NodeState, RolloutPoint, RolloutTask, RolloutTasks, Violations
 
 
@@ -56,7 +50,6 @@ class Simulation:
         return RolloutPoint(tuple(whole), tuple(sorted((state, count) for state, count in counts.items() if count)), records)
 
     def tasks_advanced_by(self, action: Action) -> list[RolloutTask]:
-        """Return the tasks of a rolling change over nodes in one state."""
         return self._work(action)[0]
 
     def takes_out(self, action: Action) -> bool:

@@ -1,8 +1,7 @@
 """Splits the values that a plan has chosen into tasks, and evaluates any deployment on the way to them.
 
-A `FactRef` is a field with its item, such as `("nodes.os.release", "n1")`, and a choice gives facts their target values. If
-n1 and n2 go to Windows Server 2019, that is one task, done node by node. The cost model's `FieldMove` for the field says which other facts the
-work resets. An unknown fact that the plan only checks is assumed to have the expected value from the first step.
+A choice gives facts their target values. If n1 and n2 go to Windows Server 2019, that is one task, done node by node. The field's
+`FieldMove` says which other facts the work resets. An unknown fact that the plan only checks has the expected value from the first step.
 
 A task's stations are the values that it can reach. Its progress is a number: 0 before any work, and otherwise the station, counted from 1.
 
@@ -295,9 +294,8 @@ class RolloutTasks:
         furthest = self._furthest_stations([progress for _, progress in states])
         key = (deployment_progress, furthest)
         if key not in self._whole_values_cache:
-            self._whole_values_cache[key] = dict(
-                _apply_effects(self.base.values, self._effects_beyond_nodes(deployment_progress, furthest), None)
-            )
+            effects = self._effects_beyond_nodes(deployment_progress, furthest)
+            self._whole_values_cache[key] = dict(_apply_effects(self.base.values, effects, None))
         listings = {name: listing for name, listing in listings_of(self.base).items() if name != "nodes"}
         for name in listings:
             items, complete = listings[name]

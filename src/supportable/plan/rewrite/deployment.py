@@ -63,7 +63,6 @@ class LocatedFile(NamedTuple):
     json: bool
 
     def place(self, span: Span) -> Place:
-        """Return the line and column of a span."""
         column = span.start - line_start(self.text, span.start) + 1
         return Place(self.file, 1 + len(LINE_BREAK.findall(self.text, 0, span.start)), column)
 
@@ -102,11 +101,8 @@ class LocatedFile(NamedTuple):
         if value.kind == "table":
             inner = {name.text: (name, span) for name, span in value.pairs}
             if "items" not in inner or inner["items"][1].kind != "items":
-                self.refuse(
-                    f"`{listing}` must be a list, or `partial: true` with `items:`",
-                    value,
-                    f"write `{listing}:` and one `- name: ...` per item",
-                )
+                hint = f"write `{listing}:` and one `- name: ...` per item"
+                self.refuse(f"`{listing}` must be a list, or `partial: true` with `items:`", value, hint)
             complete = "partial" in inner and inner["partial"][1].text == "false"
             table, (key, value) = value, inner["items"]
         if value.kind == "scalar" and value.text not in ("none", "[]"):
@@ -132,17 +128,11 @@ class LocatedFile(NamedTuple):
         matching = [entry for entry in entries if item_key(listing, entry.name) == item_key(listing, item)]
         if not matching:
             names = ", ".join(f"`{entry.name}`" for entry in entries)
-            self.refuse(
-                f"`{item}` is not in `{listing}`",
-                item_list.value if item_list else None,
-                f"the file lists {names or 'none'}; add the item, or specify one of these",
-            )
+            hint = f"the file lists {names or 'none'}; add the item, or specify one of these"
+            self.refuse(f"`{item}` is not in `{listing}`", item_list.value if item_list else None, hint)
         if len(matching) > 1:
-            self.refuse(
-                f"`{matching[0].name}` and `{matching[1].name}` in `{listing}` are the same item",
-                matching[1].span,
-                f"the first is at line {self.place(matching[0].span).line}; merge them",
-            )
+            hint = f"the first is at line {self.place(matching[0].span).line}; merge them"
+            self.refuse(f"`{matching[0].name}` and `{matching[1].name}` in `{listing}` are the same item", matching[1].span, hint)
         return matching[0]
 
     def meaning(self) -> Meaning:

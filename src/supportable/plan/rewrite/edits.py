@@ -53,9 +53,8 @@ def insert_pair(
     quote = pairs[-1][0].style == '"' if pairs else located.json
     if table.flow:
         entry = f"{key_text(key, quote)}: {in_flow(structure, quote)}"
-        return _into_flow(
-            text, table, [Span("", key_span.start, max(key_span.end, value_span.end)) for key_span, value_span in pairs], entry
-        )
+        parts = [Span("", key_span.start, max(key_span.end, value_span.end)) for key_span, value_span in pairs]
+        return _into_flow(text, table, parts, entry)
     indentation = margin(text, table.start)
     lines = in_block(key, structure, quote, _indent_step(located))
     last_key, value_span = after or pairs[-1]
@@ -133,10 +132,8 @@ def _instead_of_none(located: LocatedFile, key: Span, value: Span, table: Span, 
     if table.flow or colon is None or value.style in ("|", ">") or line_end(text, key.start) < value.end:
         return [TextEdit(value.start, value.end, in_flow(structure, quote))]
     indentation = margin(text, table.start)
-    return [
-        TextEdit(colon.end(), value.end, ""),
-        insert_below(text, value.end, [indentation + line for line in in_block("", structure, quote, _indent_step(located))[1:]]),
-    ]
+    lines = [indentation + line for line in in_block("", structure, quote, _indent_step(located))[1:]]
+    return [TextEdit(colon.end(), value.end, ""), insert_below(text, value.end, lines)]
 
 
 def _into_flow(text: str, collection: Span, parts: list[Span], entry: str) -> list[TextEdit]:

@@ -1,10 +1,9 @@
 """Parses YAML or JSON into values with their text offsets, so that the text can be edited in place.
 
-The text must be valid for `files/strict_yaml.read_marked`. A block collection ends with its last value here, whereas the parser's end
+The text must be valid for `parse_yaml_tree`. A block collection ends with its last value here, whereas the parser's end
 mark is past the following comments and blank lines.
 
-A round trip through ruamel.yaml 0.19 would change line endings, indentation and spaces in flow
-style, and drop a byte order mark and `---`.
+A round trip through ruamel.yaml 0.19 would change line endings, indentation and spaces in flow style, and drop a byte order mark and `---`.
 """
 
 from __future__ import annotations

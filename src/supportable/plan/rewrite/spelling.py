@@ -3,9 +3,8 @@
 Free text is expanded where it changes: `os: RHEL 9.4` becomes `os: {release: rhel-9, minor_release: 6}`. A value that the file states once
 for all nodes stays there, unless the nodes differ afterwards.
 
-A `FactRef` is a field with the item that it is about, such as `("nodes.os.release", "db1")`. A statement is one written value, which may
-state several facts. The statements of the changed facts are rewritten first, then the values that are still missing are added. If the
-result does not read back as intended, the file is refused.
+A statement is one written value, which may state several facts. The statements of the changed facts are rewritten first, then the values
+that are still missing are added. If the result does not read back as intended, the file is refused.
 """
 
 from __future__ import annotations

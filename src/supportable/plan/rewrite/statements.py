@@ -29,7 +29,6 @@ class Contents(NamedTuple):
 
     @property
     def values(self) -> dict[FactRef, Value | Absence]:
-        """The value of each stated fact."""
         return {(observation.field, observation.item): observation.value for observation in self.observations}
 
 

@@ -29,8 +29,10 @@ _ESCAPED = re.compile('[\x00-\x1f"\\\\\x7f-\xa0\u2028\u2029\ud800-\udfff\ufeff\u
 def format_scalar(value: Value | Absence, style: str = "", plain: bool = False, json: bool = False) -> str:
     """Format a value. `style` is the quotation mark of the value that it replaces; `plain` says that it had none.
 
-    >>> [format_scalar("2007"), format_scalar("2007", plain=True), format_scalar("it's", "'"), format_scalar(True, json=True), format_scalar(ABSENT, json=True)]
-    ['"2007"', '2007', "'it''s'", 'true', '"none"']
+    >>> [format_scalar("2007"), format_scalar("2007", plain=True), format_scalar("it's", "'")]
+    ['"2007"', '2007', "'it''s'"]
+    >>> [format_scalar(True, json=True), format_scalar(ABSENT, json=True)]
+    ['true', '"none"']
     """
     if value is ABSENT:
         return '"none"' if json else "none"

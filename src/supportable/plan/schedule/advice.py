@@ -77,7 +77,6 @@ class Advice(NamedTuple):
     hazards: tuple[Hazard, ...] = ()
     """What is wrong between the steps, if no safe order is known."""
     short_time: ShortTime | None = None
-    """The deadline that the work is likely to miss."""
 
     @property
     def steps(self) -> list[ScheduledStep]:
@@ -192,15 +191,13 @@ def _is_worth_offering(offer: Offer, phases: Sequence[Phase], before: Answer, mi
 
 def _find_newer_release(solution: Solution | None, planner: Planner) -> Value | None:
     """Return the newest release of the application that would do too, if the plan chooses an earlier one."""
-    fact_ref = (WORKLOAD_RELEASE, None)
-    if solution is None or fact_ref not in planner.direct_changes(solution.choice) or WORKLOAD_RELEASE in planner.space.allow:
+    space, fact_ref = planner.space, (WORKLOAD_RELEASE, None)
+    if solution is None or fact_ref not in planner.direct_changes(solution.choice) or WORKLOAD_RELEASE in space.allow:
         return None
     for release in reversed(FIELDS[WORKLOAD_RELEASE].values):
-        if not is_later(WORKLOAD_RELEASE, solution.choice[fact_ref], release) or release in planner.space.avoided(fact_ref):
+        if not is_later(WORKLOAD_RELEASE, solution.choice[fact_ref], release) or release in space.avoided(fact_ref):
             continue
-        if release in planner.space.unreleased_values(WORKLOAD_RELEASE) or planner.space.requirement_set.is_placeholder(
-            WORKLOAD_RELEASE, release
-        ):
+        if release in space.unreleased_values(WORKLOAD_RELEASE) or space.requirement_set.is_placeholder(WORKLOAD_RELEASE, release):
             continue
         if complete_choice(planner, {**solution.choice, fact_ref: release}) is not None:
             return release

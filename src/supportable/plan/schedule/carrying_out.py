@@ -9,12 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from supportable.facts.fact import ABSENT, Known
-from supportable.facts.field_names import (
-    OS_MINOR_RELEASE,
-    OS_RELEASE,
-    RELEASES_OF_A_NODE,
-    WORKLOAD_RELEASE,
-)
+from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, RELEASES_OF_A_NODE, WORKLOAD_RELEASE
 from supportable.plan.schedule import migration
 from supportable.plan.schedule.partial_work import new_value, new_values
 from supportable.plan.schedule.schedule import Schedule

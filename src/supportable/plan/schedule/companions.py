@@ -7,11 +7,7 @@ a step of the kind `CHOOSE` for it. That is no work of its own, so it is shown w
 from __future__ import annotations
 
 from supportable.facts.builds import VERSION
-from supportable.facts.field_names import (
-    NODE_WORKLOAD_RELEASE,
-    TOPOLOGY,
-    WORKLOAD_RELEASE,
-)
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.plan.schedule.node_states import NodeStates
 from supportable.plan.schedule.partial_work import fact_refs_set_by, new_value
@@ -55,9 +51,8 @@ def is_relied_on(choice_step: PlanStep, space: SearchSpace) -> bool:
     is_yes_for_each_node = bool(choice_step.items) and new_value(choice_step) is True
     if is_yes_for_each_node or choice_step.field == NODE_WORKLOAD_RELEASE:
         return False  # That only restates what the work achieves.
-    return any(
-        space.current_value(fact_ref) is None and fact_ref not in space.exceptions.usual for fact_ref in fact_refs_set_by(choice_step)
-    )
+    unknown = (fact_ref for fact_ref in fact_refs_set_by(choice_step) if space.current_value(fact_ref) is None)
+    return any(fact_ref not in space.exceptions.usual for fact_ref in unknown)
 
 
 def is_left_open(step: PlanStep, solution: Solution) -> bool:

@@ -31,7 +31,6 @@ from supportable.policy.engine.compile import Compiled
 from supportable.verdict.waivers import WaiverStatus
 
 ANSWERS_MAX = 2_000
-"""The most answers cached for later deployments."""
 
 
 class SharedAnswers:
@@ -48,7 +47,6 @@ class SharedAnswers:
         self.failures: dict[Hashable, tuple[Failure, ...]] = {}
 
     def make_room(self) -> None:
-        """Clear caches that have grown too large."""
         if self.memory.is_full:
             self.memory = SharedCache()
         if len(self.answers) > ANSWERS_MAX:
@@ -131,7 +129,6 @@ class ResultEvaluator:
         return choose_update(context, as_of=self.as_of, outlasting=day)
 
     def answer_for(self, deployment: Deployment, known_answer: Answer | None = None) -> Answer:
-        """Return the answer for a deployment. Pass `known_answer` if it is already known."""
         key, answers = self._key(deployment), self._cache.answers
         if key not in answers:
             answers[key] = known_answer or self._build_answer(deployment, self._assess(deployment, key))

@@ -31,9 +31,8 @@ def find_hazards(steps: Sequence[ScheduledStep], evaluator: ResultEvaluator) -> 
         if scheduled.pair is PairStatus.OMITTED and any(later.pair for later in steps[number:]):
             yield Hazard(number)
         elif scheduled.changes_release and scheduled.after is not None:
-            broken = {
-                failure.outcome.clause.id for failure in scheduled.failures if is_new_failure(failure, reported, scheduled.step.field)
-            }
+            new_failures = [failure for failure in scheduled.failures if is_new_failure(failure, reported, scheduled.step.field)]
+            broken = {failure.outcome.clause.id for failure in new_failures}
             for problem in scheduled.after.findings:
                 if problem.clause in broken and not problem.last_day:
                     yield Hazard(number, problem)

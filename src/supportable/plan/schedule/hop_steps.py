@@ -9,9 +9,7 @@ from collections.abc import Sequence
 
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import (
-    OS_RELEASE,
-)
+from supportable.facts.field_names import OS_RELEASE
 from supportable.plan.model.cost_model import CostModel, Price
 from supportable.plan.search.search_space import SearchSpace
 from supportable.plan.search.steps import PlanStep

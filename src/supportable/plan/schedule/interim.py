@@ -1,8 +1,7 @@
 """Optional steps that no clause requires: updating the minor release, and upgrades in place instead of a migration.
 
 Nodes with RHEL 8.6 can be updated to RHEL 8.10, or upgraded in place to RHEL 9 instead of moving to a new cluster with RHEL 10.
-`minor_update`, `rolling_upgrade` and `upgrades_advised_by_check` advance the schedule that they get; the last two even if they find
-nothing.
+`minor_update` advances the schedule that it gets. So do `rolling_upgrade` and `upgrades_advised_by_check`, even if they find nothing.
 """
 
 from __future__ import annotations

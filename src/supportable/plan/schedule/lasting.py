@@ -21,8 +21,7 @@ from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
 from supportable.plan.search.assumed_facts import SMALL_WORK_KINDS
 from supportable.policy.tables.procedures import host_fields
-from supportable.upgrades.releases import RELEASE_FIELD_OF, releases_for
-from supportable.upgrades.releases import is_later as is_later_release
+from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_for
 from supportable.upgrades.successors import is_in_support, successors_of
 
 COST_FACTOR_MAX = 1.25
@@ -71,9 +70,8 @@ def _follow_route(long_term: _LongTermSearch, route: Route, later_horizons: Sequ
     if not_replaced:
         # Allow releases that the documents do not mention: a question for the vendor is better than an end of support.
         inconclusive = long_term.today.inconclusive_clauses | find_silent_clauses(not_replaced, long_term.search)
-        lenient = _LongTermSearch(
-            long_term.search, long_term.today._replace(inconclusive_clauses=inconclusive), long_term.until, long_term.evaluator
-        )
+        today = long_term.today._replace(inconclusive_clauses=inconclusive)
+        lenient = _LongTermSearch(long_term.search, today, long_term.until, long_term.evaluator)
         best = lenient.ending_on({**route.destinations, **not_replaced}, later_horizons) or best
     return best
 
@@ -106,14 +104,14 @@ def _reaches_target(plan: TargetResult, field: str, target: Value) -> bool:
     """Whether a plan replaces a release, and goes at least as far as the target."""
     if field not in host_fields():
         return not plan.changed_fields.isdisjoint((field, RELEASE_FIELD_OF.get(field))) and not _stops_short(plan, field, target)
-    return any(not is_later_release(field, value, target) for value in _list_chosen(plan, field))
+    return any(not is_later(field, value, target) for value in _list_chosen(plan, field))
 
 
 def _stops_short(plan: TargetResult, field: str, target: Value) -> bool:
     """Whether a plan changes a release or service pack only to one before the target."""
     if RELEASE_FIELD_OF.get(field) in plan.changed_fields:
         return False  # The service pack belongs to a new release, whose numbers start again.
-    return any(is_later_release(field, value, target) for value in _list_chosen(plan, field))
+    return any(is_later(field, value, target) for value in _list_chosen(plan, field))
 
 
 def _ends_on(plan: TargetResult, field: str, value: Value) -> bool:

@@ -35,7 +35,6 @@ class TargetChoice(NamedTuple):
 
     @property
     def sentence(self) -> str:
-        """The meaning, followed by the command."""
         return f"{self.meaning}: `{self.command}`"
 
 

@@ -111,9 +111,8 @@ class LongestSearch:
         space = plan.planner.space
         products = [product for field in fields for product in numbered_releases(field)]
         newest = {product.releases[-1].value for product in products if product.releases}
-        planned = [
-            plan.choice.get(fact_ref, space.current_value(fact_ref)) for fact_ref in space.fact_refs_of(fields) if space.is_change(fact_ref)
-        ]
+        changeable = filter(space.is_change, space.fact_refs_of(fields))
+        planned = [plan.choice.get(fact_ref, space.current_value(fact_ref)) for fact_ref in changeable]
         if newest.issuperset(planned):
             return frozenset()
         return find_silent_clauses(fields, self.search)

@@ -34,11 +34,8 @@ def find_due_update(choice: Choice, planner: Planner, evaluator: ResultEvaluator
     if target is None:
         return None
     minor = dict(target.facts)[OS_MINOR_RELEASE]
-    behind = [
-        node.name
-        for node in space.deployment.nodes
-        if choice.get((OS_MINOR_RELEASE, node.name), node.values.get(OS_MINOR_RELEASE)) != minor
-    ]
+    nodes = space.deployment.nodes
+    behind = [node.name for node in nodes if choice.get((OS_MINOR_RELEASE, node.name), node.values.get(OS_MINOR_RELEASE)) != minor]
     updated: Choice = {**choice, **{(OS_MINOR_RELEASE, name): minor for name in behind}}
     is_allowed = OS_MINOR_RELEASE not in space.allow or minor in space.allow[OS_MINOR_RELEASE]
     if not is_allowed or not set(planner.unmet_after(choice)).issuperset(planner.unmet_after(updated)):

@@ -10,9 +10,9 @@ from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import is_assumed
-from supportable.facts import field_names
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_LEVEL_FIELDS, RELEASES_OF_A_NODE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.facts.single_server import is_machine
 from supportable.plan.schedule.some_nodes import on_some_nodes
@@ -52,7 +52,7 @@ class NodeStates(NamedTuple):
     def list_lacking(self, change: KnownValues, items: Sequence[str]) -> tuple[str, ...]:
         """Return those of a step's nodes that do not yet have a change on its upgrade path."""
         start = self.views_of(items)[0]
-        if not items and changed_field(change) in field_names.RELEASES_OF_A_NODE:
+        if not items and changed_field(change) in RELEASES_OF_A_NODE:
             # A step for the application names no nodes, but its upgrade path may lead through an update of their operating system.
             items = list(self.views)
         return tuple(name for name in items if not _has_reached(self.views.get(name, {}), change, start))
@@ -67,8 +67,8 @@ class NodeStates(NamedTuple):
         present = self.views_of(())[0]
         versions: dict[str, KnownValues] = {}
         for name, view in self.at_start.items():
-            if find_lag(present, view, field_names.WORKLOAD_RELEASE):
-                versions[name] = {field: view[field] for field in field_names.NODE_LEVEL_FIELDS if field in view}
+            if find_lag(present, view, WORKLOAD_RELEASE):
+                versions[name] = {field: view[field] for field in NODE_LEVEL_FIELDS if field in view}
         return versions
 
     def keep_versions_ahead(self, result: Deployment) -> Deployment:
@@ -78,8 +78,8 @@ class NodeStates(NamedTuple):
             return result
         restored = result
         for name, version in versions_ahead.items():
-            facts = {field_names.NODE_LEVEL_FIELDS[field]: fact_for(value) for field, value in version.items()}
-            restored = restored.without(field_names.NODE_LEVEL_FIELDS.values(), on=[name]).with_facts(facts, on=[name])
+            facts = {NODE_LEVEL_FIELDS[field]: fact_for(value) for field, value in version.items()}
+            restored = restored.without(NODE_LEVEL_FIELDS.values(), on=[name]).with_facts(facts, on=[name])
         return on_some_nodes(restored, result, self.at_start.keys() - versions_ahead.keys())
 
 
@@ -90,7 +90,7 @@ def states_before_plan(deployment: Deployment, known: Deployment) -> NodeStates:
     if not views:
         views = {"": _stated_values(deployment)}
     if is_machine(known):
-        views = {name: {field_names.CLUSTER_SOFTWARE: ABSENT, **view} for name, view in views.items()}
+        views = {name: {CLUSTER_SOFTWARE: ABSENT, **view} for name, view in views.items()}
     owners: list[Deployment | Item] = [deployment, *nodes]
     assumed_fields: set[str] = set()
     for owner in owners:

@@ -46,7 +46,7 @@ class Offer(NamedTuple):
 
 
 def offers_of(evaluator: ResultEvaluator, *, ends: str | None = None) -> Iterator[Offer]:
-    """Yield the offers, bought or not, for products that have expired on the date of these answers."""
+    """Yield the offers, bought or not, for products that have expired on the evaluator's date."""
     # Do not make offers for nodes that may exist but were not listed.
     deployment = evaluator.known.with_all_nodes(evaluator.known.nodes) if evaluator.known.nodes else evaluator.known
     failures = evaluator.failures(evaluator.deployment)

@@ -1,7 +1,6 @@
 """Tells what holds when only some steps of a plan are done, such as the upgrade of the application but not of the operating system.
 
-A `FactRef` is a field with its owner: `("nodes.os.release", "a")` for node a, or `("workload.release", None)` for the whole deployment. A
-choice gives facts new values. A change may reset other facts: a new release has other service packs than the old one.
+A choice gives facts new values. A change may reset other facts: a new release has other service packs than the old one.
 """
 
 from __future__ import annotations

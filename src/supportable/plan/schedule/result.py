@@ -61,10 +61,8 @@ def deployment_after(deployment: Deployment, planner: Planner, choice: Choice, s
 
     # Facts from a file that names no machine describe one from before the work, so those on replaced fields are dropped.
     replaced = chosen_fields | {field for field, _ in outdated}
-    result = result._replace(
-        unattributed=tuple(observation for observation in deployment.unattributed if observation.field not in replaced)
-    )
-    return _with_nodes_still_missing(result, deployment)
+    unattributed = tuple(observation for observation in deployment.unattributed if observation.field not in replaced)
+    return _with_nodes_still_missing(result._replace(unattributed=unattributed), deployment)
 
 
 def _keep_cluster_software(result: Deployment, before: Deployment) -> Deployment:
@@ -81,7 +79,7 @@ def _keep_cluster_software(result: Deployment, before: Deployment) -> Deployment
 
 
 def _outdated_by_upgrades(chosen: Choice, space: SearchSpace) -> list[FactRef]:
-    """Return the facts whose facts belonged to the releases that are replaced."""
+    """Return the facts that belonged to the releases that are replaced."""
     outdated: list[FactRef] = []
     for upgraded in (WORKLOAD_RELEASE, OS_RELEASE, *RELEASE_FIELD_OF):
         chosen_owners = [owner for field, owner in chosen if field == upgraded]

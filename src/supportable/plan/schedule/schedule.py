@@ -11,11 +11,7 @@ from functools import partial
 
 from supportable.answer.answer import Answer
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import (
-    NODE_LEVEL_FIELDS,
-    OS_RELEASE,
-    WORKLOAD_RELEASE,
-)
+from supportable.facts.field_names import NODE_LEVEL_FIELDS, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues, fits
 from supportable.plan.schedule.companions import is_left_open, is_relied_on, list_changed_along, list_chosen_with
 from supportable.plan.schedule.evaluator import ResultEvaluator
@@ -71,7 +67,6 @@ class Schedule:
         return {**choice_after_steps(self.planner, self.solution.choice, self._finished), **self._interim_values}
 
     def result(self) -> Deployment:
-        """Return the deployment at this point."""
         # Values that the plan only expects from a check must still be asked for.
         open_steps = [step for step in self.solution.steps if is_left_open(step, self.solution)]
         open_fact_refs = {fact_ref for step in open_steps for fact_ref in fact_refs_set_by(step)}
@@ -81,7 +76,6 @@ class Schedule:
         return self.nodes.keep_versions_ahead(result) if upgrades_application else result
 
     def answer(self) -> Answer:
-        """Return the answer for the deployment at this point."""
         return self.evaluator.answer_for(self.result())
 
     def judge(self, scheduled: ScheduledStep) -> ScheduledStep:
@@ -90,7 +84,6 @@ class Schedule:
         return scheduled._replace(after=self.evaluator.answer_for(result), failures=self.evaluator.failures(result), result=result)
 
     def list_unfinished(self, steps: Sequence[PlanStep]) -> tuple[PlanStep, ...]:
-        """Return the steps that are not finished."""
         return tuple(step for step in steps if not _is_part_of_any(step, self._finished))
 
     def runs_on_system(self, *upgrades: PlanStep) -> bool:
@@ -113,9 +106,8 @@ class Schedule:
         if WORKLOAD_RELEASE in change:
             views += [view_after(views[0], version) for version in self.nodes.find_versions_ahead().values()]
         has_begun = OS_RELEASE in change and self.nodes.count_having(OS_RELEASE, change[OS_RELEASE]) > 0
-        find_path = partial(
-            find_upgrade_path, node_count=self.nodes.node_count, in_place=self.route.in_place, assumed=self.nodes.assumed_fields
-        )
+        nodes = self.nodes
+        find_path = partial(find_upgrade_path, node_count=nodes.node_count, in_place=self.route.in_place, assumed=nodes.assumed_fields)
         return find_path(views, change, goal=new_values(phase), new_cluster=beside, any_source=has_begun)
 
     def way_of(self, step: PlanStep, phase: Sequence[PlanStep] = (), *, beside: bool = False) -> HopChain:
@@ -126,7 +118,6 @@ class Schedule:
         return self.way_to(new_values([step, *updates]), step.items, phase, beside=beside)
 
     def changed_along(self, step: PlanStep) -> list[PlanStep]:
-        """Return what would change along with a step at this point."""
         return list_changed_along(step, self.solution, self.planner.space, self.nodes)
 
     def _chosen_with(self, step: PlanStep) -> list[PlanStep]:

@@ -11,14 +11,12 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
 from supportable.answer.problems.failures import Failure
-from supportable.facts import field_names
 from supportable.facts.deployment import Deployment
+from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.facts.scopes import KnownValues
 from supportable.plan.model.cost_model import Price
-from supportable.plan.schedule.migration import (
-    MIGRATION_FIELDS,
-)
+from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.search.steps import PlanStep
 from supportable.policy.tables.procedures import NodeSetting, Procedure, UpgradePath, numbered_releases
 from supportable.upgrades.pairs import PairStatus
@@ -95,7 +93,7 @@ class ScheduledStep(NamedTuple):
     def in_place(self) -> bool:
         """Whether it changes what is installed. Otherwise it is done on new servers, or a node is installed anew."""
         if self.procedure is None:
-            return not self.beside and self.step.field != field_names.OS_RELEASE
+            return not self.beside and self.step.field != OS_RELEASE
         return not self.beside and not self.procedure.beside
 
     @property
@@ -112,14 +110,13 @@ class ScheduledStep(NamedTuple):
     def changes_release(self) -> bool:
         """Whether it installs other software, or another release or update of it."""
         field = self.step.field
-        return field in (*MIGRATION_FIELDS, field_names.NODE_WORKLOAD_RELEASE, *RELEASE_SPECIFIC, field_names.HYPERVISOR) or bool(
-            self.program or numbered_releases(field)
-        )
+        is_release = field in (*MIGRATION_FIELDS, NODE_WORKLOAD_RELEASE, *RELEASE_SPECIFIC, HYPERVISOR)
+        return is_release or bool(self.program or numbered_releases(field))
 
     @property
     def optional(self) -> bool:
         """Whether it is a minor release update that neither a rule nor an upgrade path requires."""
-        if not self.interim or self.step.field != field_names.OS_MINOR_RELEASE:
+        if not self.interim or self.step.field != OS_MINOR_RELEASE:
             return False
         is_required = self.path is not None or bool(self.step.unmet_without) or self.is_due
         return not is_required

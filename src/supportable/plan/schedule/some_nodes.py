@@ -32,9 +32,8 @@ def _with_versions_on_nodes(deployment: Deployment) -> Deployment:
     for node, view in zip(deployment.nodes, deployment.member_views(), strict=True):
         version = {node_field: fact_for(view[field]) for field, node_field in NODE_LEVEL_FIELDS.items() if field in view}
         facts_by_node.append({**node.facts, **version})
-    cluster_facts = {
-        field: fact for field, fact in deployment.facts.items() if field not in (WORKLOAD_RELEASE, *list_finer_fields(WORKLOAD_RELEASE))
-    }
+    version_fields = (WORKLOAD_RELEASE, *list_finer_fields(WORKLOAD_RELEASE))
+    cluster_facts = {field: fact for field, fact in deployment.facts.items() if field not in version_fields}
     if WORKLOAD_PRODUCT in deployment.values:
         # It may have been derived from the release.
         cluster_facts[WORKLOAD_PRODUCT] = fact_for(deployment.values[WORKLOAD_PRODUCT])

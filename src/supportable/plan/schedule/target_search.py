@@ -183,9 +183,8 @@ class TargetSearch:
     def _search_again(self, result: TargetResult, day: str | None, *, must_hold: set[int]) -> TargetResult:
         """Repeat a search, without exceptions for the requirements with these numbers."""
         space = self.planner(day, result.inconclusive_clauses, result.ending).space
-        space.exceptions = space.exceptions._replace(
-            may_stay_unknown=space.exceptions.may_stay_unknown - must_hold, lifted=space.exceptions.lifted - must_hold
-        )
+        old = space.exceptions
+        space.exceptions = old._replace(may_stay_unknown=old.may_stay_unknown - must_hold, lifted=old.lifted - must_hold)
         planner = self.planner_for(space)
         return result._replace(planner=planner, found=planner.cheapest())
 
@@ -195,9 +194,8 @@ class TargetSearch:
         releases = {field: value for (field, _), value in result.choice.items() if field in (WORKLOAD_RELEASE, OS_RELEASE)}
         if not releases or look_up_pair({**space.deployment.node_views()[0], **releases}, self.packs) is not PairStatus.OMITTED:
             return set()
-        about_pairs = [
-            rule for rule in space.requirements(space.exceptions.may_stay_unknown) if {WORKLOAD_RELEASE, OS_RELEASE}.issubset(rule.fields)
-        ]
+        may_stay_unknown = space.requirements(space.exceptions.may_stay_unknown)
+        about_pairs = [rule for rule in may_stay_unknown if {WORKLOAD_RELEASE, OS_RELEASE}.issubset(rule.fields)]
         return {rule.number for rule in about_pairs if may_be_silent(rule)}
 
     def _lapsed_extended_support(self, result: TargetResult, day: str | None) -> set[int]:
@@ -221,9 +219,8 @@ class TargetSearch:
             if ending.day is not None:
                 packs += later_packs(self.packs, self.packs_on(ending.day), ending.day, only=ending.clauses)
             constraints = self.constraints
-            self._requirement_sets[day, ending] = RequirementSet(
-                [*packs, *constraints.wanted], constraints.level, constraints.issuers, constraints.model.rules
-            )
+            packs += constraints.wanted
+            self._requirement_sets[day, ending] = RequirementSet(packs, constraints.level, constraints.issuers, constraints.model.rules)
         return self._requirement_sets[day, ending]
 
     def planner(

@@ -48,7 +48,6 @@ class Phase(NamedTuple):
     after: Answer
     choice: Choice
     result: Deployment
-    """The deployment after these steps."""
     expires: Deadline | None
     """The first end of support after these steps."""
     because: str = ""

@@ -40,10 +40,8 @@ def plan_for_today(search: TargetSearch, evaluator: ResultEvaluator, before: Ans
         if len({value for (field, _), value in result.choice.items() if field == OS_MINOR_RELEASE}) > 1:
             # Minor releases of equal cost may be mixed, which would raise a question of its own.
             result = result._replace(found=result.found._replace(choice=simplify_choice(result.planner, result.choice)))
-        changed_fact_refs = result.planner.direct_changes(result.choice)
-        new_platforms = {
-            (fact_ref, result.choice[fact_ref]) for fact_ref in changed_fact_refs if fact_ref[0] in (*PLATFORMS, OS_MINOR_RELEASE)
-        }
+        changed = result.planner.direct_changes(result.choice)
+        new_platforms = {(fact_ref, result.choice[fact_ref]) for fact_ref in changed if fact_ref[0] in (*PLATFORMS, OS_MINOR_RELEASE)}
         # A single candidate needs no answer for comparison.
         has_rivals = bool(new_platforms or candidates)
         is_less_covered = has_rivals and len(result.answer(evaluator).not_covered) > len(before.not_covered)

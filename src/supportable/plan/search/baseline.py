@@ -2,8 +2,7 @@
 
 `build_baseline` starts from the answer of `check`. An assumed fact may change to any other usual value at no cost (`assumed_facts.py`).
 If only one node of a cluster is known, an identical placeholder represents the others.
-`build_search_exceptions` then tells a search what these assumptions allow, and which requirements it need not meet
-(`excused_requirements.py`).
+`build_search_exceptions` then tells a search what these assumptions allow, and what it need not meet (`excused_requirements.py`).
 """
 
 from __future__ import annotations
@@ -47,7 +46,6 @@ ANOTHER_NODE = "another node"
 """The name of the placeholder for the nodes other than the only named one."""
 
 PLACEHOLDER_NODES = frozenset((UNNAMED, ANOTHER_NODE))
-"""The names of placeholder nodes."""
 
 
 class Baseline(NamedTuple):
@@ -101,10 +99,8 @@ def build_baseline(
     on_successor_os = on_successor(known, model)
     successor = None
     if on_successor_os is not None:
-        packs = judgement.packs
-        successor = build_baseline(
-            judgement._replace(deployment=on_successor_os, verdicts=judge(on_successor_os, packs)), model, wanted, certain
-        )
+        moved = judgement._replace(deployment=on_successor_os, verdicts=judge(on_successor_os, judgement.packs))
+        successor = build_baseline(moved, model, wanted, certain)
     return Baseline(
         assessment=assessment,
         context=context,
@@ -156,10 +152,9 @@ def _find_derived_faults(assessment: RuleEvaluation) -> Iterator[str]:
         if rule.field not in failing_fields:
             continue
         follows_switch = any(FIELDS[field].kind == "boolean" for field, _ in rule.when if field in FIELDS)
+        other_fields = [field for field, _ in rule.when if field not in (field_names.CLUSTER_SOFTWARE, field_names.OS_RELEASE)]
         for node in nodes:
-            follows_absence = any(
-                node.get(field) is ABSENT for field, _ in rule.when if field not in (field_names.CLUSTER_SOFTWARE, field_names.OS_RELEASE)
-            )
+            follows_absence = any(node.get(field) is ABSENT for field in other_fields)
             if not (follows_switch or follows_absence):
                 continue
             if all(fits(test, node) for _, test in rule.when):
@@ -180,7 +175,7 @@ def _on_oldest_release(deployment: Deployment) -> Deployment:
 
 
 def _expand_to_all_nodes(known: Deployment, with_defaults: WithDefaults, unassumed: Collection[str]) -> Deployment:
-    """Return the deployment with its defaults on all named nodes, except for the `unassumed_fields` fields.
+    """Return the deployment with its defaults on all named nodes, except for the `unassumed` fields.
 
     The answer keeps only one of several identical nodes, but a plan names each.
     """
@@ -201,9 +196,8 @@ def build_search_exceptions(baseline: Baseline, requirement_set: RequirementSet)
     deployment = baseline.deployment
     packaged_until = min((end.day for end in baseline.assessment.main_package_ends), default="")
     unknown, lifted = find_unknown_and_lifted(deployment, requirement_set, packaged_until)
-    successor_exceptions = (
-        SearchExceptions() if baseline.successor is None else build_search_exceptions(baseline.successor, requirement_set)
-    )
+    successor = baseline.successor
+    successor_exceptions = SearchExceptions() if successor is None else build_search_exceptions(successor, requirement_set)
     failed_ids = {failure.outcome.clause.id for failure in baseline.failures if not failure.bought}
     if not baseline.assessment.stated.node_list.complete:
         # The number of nodes is only a guess, which is no reason to give up a replica or a feature.

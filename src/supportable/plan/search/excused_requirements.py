@@ -12,11 +12,7 @@ from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problems.failures import make_failures
 from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import (
-    NODE_WORKLOAD_RELEASE,
-    OS_MINOR_RELEASE,
-    WORKLOAD_RELEASE,
-)
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_MINOR_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.model.future_rules import day_of
 from supportable.plan.search.search_space import YOU, Requirement, RequirementSet
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS, listings_of
@@ -42,11 +38,8 @@ def find_unknown_and_lifted(
                 unknown.append(requirement_set.requirements[number])
             elif codes[position] == CODE_FALSE:
                 failed[number] = ClauseOutcome(pack.clauses[position], pack, CODE_FALSE)
-        offers = [
-            ClauseOutcome(pack.clauses[position], pack, codes[position])
-            for position in offer_positions
-            if codes[position] != NOT_APPLICABLE
-        ]
+        applicable = [position for position in offer_positions if codes[position] != NOT_APPLICABLE]
+        offers = [ClauseOutcome(pack.clauses[position], pack, codes[position]) for position in applicable]
         offers_by_day.setdefault(day_of(pack), []).extend(offers)
     lifted = []
     for number, outcome in failed.items():

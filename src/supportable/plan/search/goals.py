@@ -156,9 +156,7 @@ class GoalBuilder:
             case conditions.Count(listing, operator, bound):
                 # Plans do not add or remove items. Further items can only be ruled out by checking the list.
                 number = len(self.space.listings[listing].items)
-                return self._completeness(
-                    listing, lambda is_complete: target.fits(conditions.count_holds(operator, bound, number, is_complete))
-                )
+                return self._completeness(listing, lambda complete: target.fits(conditions.count_holds(operator, bound, number, complete)))
             case conditions.InMatrix(name):
                 matrix = next(matrix for matrix in self._pack.matrices if matrix.id == name)
                 return self._in_matrix(matrix, target, item)

@@ -14,7 +14,6 @@ from supportable.plan.search.search_space import SearchSpace
 from supportable.verdict.deciding import FactRef
 
 INFINITE_COST = 1 << 60
-"""The cost of an impossible goal."""
 
 
 class LowerBound(NamedTuple):
@@ -53,7 +52,6 @@ class Bounds:
         """The number of goals evaluated, as a measure of work done."""
 
     def fact_refs_in(self, bits: int) -> Iterable[FactRef]:
-        """Return the facts in a bit set."""
         while bits:
             lowest_bit = bits & -bits
             yield self._fact_refs[lowest_bit.bit_length() - 1]
@@ -101,14 +99,14 @@ class Bounds:
 
 def _bound_of_any(bounds: Iterable[LowerBound]) -> LowerBound:
     """Return the bound for a disjunction: the cheapest cost, with the facts of all parts."""
-    best, fact_refs = IMPOSSIBLE, 0
+    best, bits = IMPOSSIBLE, 0
     for bound in bounds:
         if bound is DONE:
             return DONE
-        fact_refs |= bound.fact_bits
+        bits |= bound.fact_bits
         if bound.cost < best.cost:
             best = bound
-    return best if best.fact_bits == fact_refs else best._replace(fact_bits=fact_refs)
+    return best if best.fact_bits == bits else best._replace(fact_bits=bits)
 
 
 def _bound_of_all(bounds: Iterable[LowerBound]) -> LowerBound:
@@ -122,8 +120,8 @@ def _bound_of_all(bounds: Iterable[LowerBound]) -> LowerBound:
     if len(unmet) < 2:
         return unmet[0] if unmet else DONE
     unmet.sort(key=lambda bound: -bound.cost)
-    cost = fact_refs = 0
+    cost = bits = 0
     for bound in unmet:
-        if not bound.fact_bits & fact_refs:
-            cost, fact_refs = cost + bound.cost, fact_refs | bound.fact_bits
-    return unmet[0]._replace(cost=cost, fact_bits=fact_refs)
+        if not bound.fact_bits & bits:
+            cost, bits = cost + bound.cost, bits | bound.fact_bits
+    return unmet[0]._replace(cost=cost, fact_bits=bits)

@@ -14,8 +14,7 @@ from collections.abc import Collection, Iterable, Sequence
 from contextlib import closing
 from importlib.util import find_spec
 from itertools import combinations
-from typing import Any as Anything
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from supportable.facts.fact import Absence, Value
 from supportable.plan.model.chosen_values import FactValue
@@ -90,9 +89,9 @@ class _Formula:
 
         self.planner, self.space = planner, planner.space
         self._is_priced = priced
-        self._formula: Anything = WCNF()
+        self._formula: Any = WCNF()
         self._formula.append([YES])
-        self._solver: Anything = None
+        self._solver: Any = None
         self._last_variable = 1
         self._states: dict[FactRef, tuple[_State, ...]] = {}
         self._choice_by_literal: dict[int, tuple[FactRef, FactValue]] = {}
@@ -111,7 +110,7 @@ class _Formula:
         if self._solver is not None:
             self._solver.delete()
 
-    def cheapest(self) -> dict[FactRef, Anything] | None:
+    def cheapest(self) -> dict[FactRef, Any] | None:
         """Return a cheapest choice for the formula so far, or `None`."""
         if self._solver is None and self._formula.hard == [[YES]]:
             return {}
@@ -145,7 +144,7 @@ class _Formula:
         literals = []
         # Facts are numbered on first use and the solver breaks ties by number, so sort for a stable result.
         for fact_ref, value in sorted(work, key=str):
-            states = self._encode_fact_ref(fact_ref)
+            states = self._encode_fact(fact_ref)
             if value is CHECK_ONLY:
                 literals.append(self._takes_option[fact_ref])
                 continue
@@ -160,7 +159,7 @@ class _Formula:
         """Return a literal that implies the goal."""
         if goal not in self._literals:
             if isinstance(goal, FactGoal):
-                literals = [state.literal for state in self._encode_fact_ref(goal.fact_ref) if state.value in goal.accepted]
+                literals = [state.literal for state in self._encode_fact(goal.fact_ref) if state.value in goal.accepted]
                 self._literals[goal] = self._join(needs_all=False, literals=literals)
             else:
                 self._literals[goal] = self._join(goal.needs_all, [self._literal(part) for part in goal.parts])
@@ -168,7 +167,7 @@ class _Formula:
 
     # The states of facts, their costs, and resets.
 
-    def _encode_fact_ref(self, fact_ref: FactRef) -> tuple[_State, ...]:
+    def _encode_fact(self, fact_ref: FactRef) -> tuple[_State, ...]:
         """Return the states of a fact, of which it is in exactly one. The first call adds their variables and clauses."""
         if fact_ref not in self._states:
             self._states[fact_ref] = self._build_states(fact_ref)
@@ -193,7 +192,7 @@ class _Formula:
         self._takes_option[fact_ref] = self._either([state.literal for state in direct_states])
         if resetters:
             for resetter in resetters:
-                self._encode_fact_ref(resetter)  # This gives it an entry in `_takes_option`.
+                self._encode_fact(resetter)  # This gives it an entry in `_takes_option`.
             is_reset = self._either([self._takes_option[resetter] for resetter in resetters])
             for state in (unchanged, *direct_states):
                 self._add_hard_clause(-state.literal, -is_reset)
@@ -262,7 +261,6 @@ class _Formula:
         return self._last_variable
 
     def _add_hard_clause(self, *literals: int) -> None:
-        """Add a clause that must hold."""
         if YES not in literals:
             possible = [literal for literal in literals if literal != NO]
             self._add_clause(possible or [NO])

@@ -50,9 +50,8 @@ def explain_blocked(space: SearchSpace, requirement: Requirement) -> BlockedRequ
         why, could_be = _explain_unchangeable(space, fact_ref), tuple(option.value for option in space.options(fact_ref))
         situation = (field, why, could_be, current)
         if situation not in by_situation:
-            by_situation[situation] = Obstacle(
-                field, (), space.fact(fact_ref), why, could_be, _list_unreleased(space.model, field, current)
-            )
+            unreleased = _list_unreleased(space.model, field, current)
+            by_situation[situation] = Obstacle(field, (), space.fact(fact_ref), why, could_be, unreleased)
         obstacle = by_situation[situation]
         by_situation[situation] = obstacle._replace(items=obstacle.items + owners_of([fact_ref]))
     return BlockedRequirement(requirement, tuple(by_situation.values()))

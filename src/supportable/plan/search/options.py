@@ -75,9 +75,8 @@ class OptionFinder:
                 values.insert(0, self.current)
         if self.field == WORKLOAD_RELEASE:
             # No node may go back to an earlier release.
-            values = [
-                value for value in values if not any(is_later(WORKLOAD_RELEASE, value, release) for release in self.facts.node_releases)
-            ]
+            installed = self.facts.node_releases
+            values = [value for value in values if not any(is_later(WORKLOAD_RELEASE, value, release) for release in installed)]
         left_out = self.facts.unreleased_values(self.field) | self.facts.avoided(self.fact_ref)
         return [value for value in values if value not in left_out]
 
@@ -143,7 +142,6 @@ class OptionFinder:
     # What each value costs.
 
     def _price_values(self) -> list[Option]:
-        """Return each value that the fact can get, with its cost."""
         if self.is_reset:
             return [Option(value, 0) for value in self._list_values_after_reset()]
         if self.fact_ref in self.facts.exceptions.usual:
@@ -200,7 +198,6 @@ class OptionFinder:
         return [option for option in options if self._class_of(option.value) not in excluded_classes]
 
     def _keep_one_per_class(self, options: list[Option]) -> tuple[Option, ...]:
-        """Keep the option of each class that ranks first."""
         replaced = None if self.is_reset else self.current
         field = FIELDS[self.field]
         if replaced is not None and field.kind == "version":

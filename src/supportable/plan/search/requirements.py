@@ -187,7 +187,6 @@ class RequirementSet:
 
     @property
     def fields(self) -> tuple[str, ...]:
-        """The fields that a requirement reads."""
         return tuple(dict.fromkeys([*self._atoms, *self.compared]))
 
     def unmet(self, pack: int, codes: Sequence[int]) -> list[tuple[int, int]]:

@@ -114,8 +114,8 @@ class Planner:
         if not quickly:
             return result
         greedy_result = self._search(below, only, GREEDY_NODES_MAX, greed=GREED)
-        nodes_visited = result.states_visited + greedy_result.states_visited
-        return greedy_result._replace(proven=greedy_result.cost <= result.at_least, at_least=result.at_least, states_visited=nodes_visited)
+        visited = result.states_visited + greedy_result.states_visited
+        return greedy_result._replace(proven=greedy_result.cost <= result.at_least, at_least=result.at_least, states_visited=visited)
 
     def find_any(self, below: int, only: Collection[int], nodes_max: int) -> SearchResult:
         """Search for a choice that meets these requirements for less than `below`. It need not be the cheapest."""
@@ -131,20 +131,20 @@ class Planner:
         start = _SearchNode(new_values={}, decided=frozenset(), direct_changes=(), cost=0)
         # The lowest rank comes first, then the deepest node, then the newest. A node is evaluated only when it leaves the queue.
         queue: list[tuple[int, int, int, _SearchNode, _NodeEvaluation | None]] = [(0, 0, 0, start, None)]
-        nodes_visited = pushed = 0
+        visited = pushed = 0
         while queue:
             rank, _, _, node, evaluation = heappop(queue)
             if evaluation is None:
-                nodes_visited += 1
+                visited += 1
                 is_time_for_solver = evaluations_max is not None and self.bounds.evaluations > evaluations_max
-                if nodes_visited > nodes_max or is_time_for_solver:
-                    return SearchResult(choice=None, cost=INFINITE_COST, proven=False, at_least=rank, states_visited=nodes_visited)
+                if visited > nodes_max or is_time_for_solver:
+                    return SearchResult(choice=None, cost=INFINITE_COST, proven=False, at_least=rank, states_visited=visited)
                 evaluation = self._evaluate(node, only)
                 if evaluation is None or node.cost + evaluation.bound >= below:
                     continue
                 if not evaluation.unmet_bounds:
                     return SearchResult(
-                        choice=node.new_values, cost=node.cost, proven=greed == 1, at_least=node.cost, states_visited=nodes_visited
+                        choice=node.new_values, cost=node.cost, proven=greed == 1, at_least=node.cost, states_visited=visited
                     )
                 estimate = node.cost + greed * evaluation.bound
                 if estimate > rank and queue and queue[0][0] < estimate:
@@ -158,7 +158,7 @@ class Planner:
                     pushed += 1
                     child_rank = max(rank, child.cost) if greed == 1 else rank
                     heappush(queue, (child_rank, -len(child.decided), -pushed, child, None))
-        return SearchResult(choice=None, cost=INFINITE_COST, proven=True, at_least=below, states_visited=nodes_visited)
+        return SearchResult(choice=None, cost=INFINITE_COST, proven=True, at_least=below, states_visited=visited)
 
     def cost(self, choice: Choice) -> int:
         direct_changes = self.direct_changes(choice)
@@ -191,7 +191,6 @@ class Planner:
         return tuple((field, owner) for field, owner in unknown if field in fields_read)
 
     def reset_fact_refs(self, choice: Choice) -> list[FactRef]:
-        """Return the facts that a choice resets."""
         fact_refs: dict[FactRef, None] = {}
         for fact_ref in self.direct_changes(choice):
             fact_refs.update(dict.fromkeys(self._facts_reset_by(fact_ref)))
@@ -310,9 +309,8 @@ class Planner:
         if number not in self._facts_by_requirement:
             goal = self.goals.covered_by_policy() if number == NO_POLICY_APPLIES else self.goals.requirement(number)
             fact_refs = fact_refs_in(goal)
-            self._facts_by_requirement[number] = dict.fromkeys(
-                [*fact_refs, *(resetter for fact_ref in fact_refs for resetter in self.space.facts_that_reset(fact_ref))]
-            )
+            resetters = [resetter for fact_ref in fact_refs for resetter in self.space.facts_that_reset(fact_ref)]
+            self._facts_by_requirement[number] = dict.fromkeys([*fact_refs, *resetters])
         return self._facts_by_requirement[number]
 
     def _find_undecided_fact(self, numbers: Iterable[int], node: _SearchNode) -> FactRef | None:
@@ -324,7 +322,6 @@ class Planner:
         return None
 
     def is_reset(self, fact_ref: FactRef, direct_changes: Collection[FactRef]) -> bool:
-        """Whether one of these changes resets a fact."""
         return bool(direct_changes) and any(resetter in direct_changes for resetter in self.space.facts_that_reset(fact_ref))
 
     def _children(self, node: _SearchNode, evaluation: _NodeEvaluation) -> Sequence[_SearchNode]:

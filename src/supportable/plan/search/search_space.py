@@ -76,7 +76,6 @@ class SearchSpace(SearchFacts):
         return self._copy_with(self.allow, self.exceptions._replace(usual=usual))
 
     def allowing_only(self, field: str, value: Value) -> SearchSpace:
-        """Return the space in which a field can change to only one value."""
         return self._copy_with({**self.allow, field: (value,)}, self.exceptions)
 
     def _copy_with(self, allow: Mapping[str, tuple[Value | Absence, ...]], exceptions: SearchExceptions) -> SearchSpace:
@@ -142,7 +141,6 @@ class SearchSpace(SearchFacts):
         return tuple(unknown)
 
     def facts_that_reset(self, fact_ref: FactRef) -> tuple[FactRef, ...]:
-        """Return the facts whose change resets this one."""
         if fact_ref not in self._facts_that_reset:
             self._facts_that_reset[fact_ref] = tuple(self._find_facts_that_reset(fact_ref))
         return self._facts_that_reset[fact_ref]

@@ -24,7 +24,7 @@ def simplify_choice(planner: Planner, choice: Choice) -> Choice:
     assumed_fact_refs = [fact_ref for fact_ref in choice if fact_ref in planner.space.exceptions.usual]
     reset_fact_refs = [fact_ref for fact_ref in choice if planner.is_reset(fact_ref, direct_changes)]
     choice = _drop_unneeded(planner, choice, [*assumed_fact_refs, *reset_fact_refs])
-    choice = _unify_reset_fact_refs(planner, choice, reset_fact_refs)
+    choice = _unify_reset_facts(planner, choice, reset_fact_refs)
     return _unify_changes(planner, choice)
 
 
@@ -53,7 +53,7 @@ def _drop_unneeded(planner: Planner, choice: Choice, fact_refs: Iterable[FactRef
     return choice
 
 
-def _unify_reset_fact_refs(planner: Planner, choice: Choice, reset_fact_refs: Iterable[FactRef]) -> Choice:
+def _unify_reset_facts(planner: Planner, choice: Choice, reset_fact_refs: Iterable[FactRef]) -> Choice:
     """Give the reset facts of each field the first value that works for all of them."""
     for field, field_fact_refs in group_by_field(reset_fact_refs).items():
         fact_refs = [fact_ref for fact_ref in field_fact_refs if fact_ref in choice]
@@ -78,9 +78,8 @@ def _list_values_after_reset(space: SearchSpace, field: str, fact_refs: Sequence
     for fact_ref in fact_refs[1:]:
         possible = {option.value for option in space.options(fact_ref, reset=True)}
         common = [value for value in common if value in possible]
-    if is_version and any(
-        field in rule.fields and not rule.is_for_some_versions for rule in space.requirements(space.exceptions.may_stay_unknown)
-    ):
+    open_rules = space.requirements(space.exceptions.may_stay_unknown) if is_version else []
+    if any(field in rule.fields and not rule.is_for_some_versions for rule in open_rules):
         # A requirement that stays unknown for lack of another fact cannot reject an old version, so the newest is the safest.
         common.sort(key=lambda value: version_order(FIELDS[field], value), reverse=True)
     return dict.fromkeys([*current_values, *common])

@@ -51,8 +51,7 @@ class StepKind(StrEnum):
 class PlanStep(NamedTuple):
     """One piece of work, for all items on which it is the same.
 
-    `does` is the template of its title. `unmet_without` are the requirements that are unmet without the step. `price_otherwise` is the
-    price of changing a checked fact that turns out differently, or `None` if it cannot be changed.
+    `does` is the template of its title. `price_otherwise` is for changing a checked fact that turns out differently; `None` if impossible.
     """
 
     kind: StepKind
@@ -86,10 +85,7 @@ class Solution(NamedTuple):
 
 
 class Plan(NamedTuple):
-    """The search result for one deployment.
-
-    `current_verdicts` are the verdicts before any change. `issuers` are those that the user named.
-    """
+    """The search result for one deployment. `issuers` are those that the user named."""
 
     deployment: Deployment
     level: Level
@@ -107,7 +103,6 @@ class Plan(NamedTuple):
     """Requirements that cannot all be met more cheaply, or at all if there is no plan."""
     is_conflict_smallest: bool = True
     identity_checks: tuple[PlanStep, ...] = ()
-    """The facts that must be known before planning."""
     duties: tuple[Requirement, ...] = ()
     """The customer's duties before or after the changes, except those in a support case."""
 
@@ -117,8 +112,7 @@ def build_plan(
 ) -> Plan:
     """Return the plan for a search result. `packs` are used for the verdicts before and after.
 
-    `first` are fields that must be known before planning, unless something fails.
-    With `must_ask`, they are asked for even then.
+    `first` are fields that must be known before planning, unless something fails. With `must_ask`, they are asked for even then.
     Without `reasons`, neither alternatives nor the reason against a cheaper plan are searched for.
     """
     space = planner.space
@@ -128,9 +122,8 @@ def build_plan(
     unmet = planner.unmet_after({})
     has_unmet_requirement = any(number != NO_POLICY_APPLIES for number in unmet)
     if first and (must_ask or not has_unmet_requirement):
-        return plan._replace(
-            proven=False, all_listed=False, identity_checks=tuple(_list_identity_checks(planner, space.fact_refs_of(first)))
-        )
+        checks = tuple(_list_identity_checks(planner, space.fact_refs_of(first)))
+        return plan._replace(proven=False, all_listed=False, identity_checks=checks)
     if not unmet:
         return plan._replace(met=True)
     if not issuers and not any(verdict.applies for verdict in now):
@@ -226,16 +219,8 @@ def _list_identity_checks(planner: Planner, asked_facts: Iterable[FactRef]) -> I
         unmet_without = tuple(requirement for requirement in unmet if field in requirement.fields)
         price = space.model.check_price.times(len(fact_refs))
         old = _facts_by_owner(planner, fact_refs)
-        yield PlanStep(
-            StepKind.FIRST,
-            field,
-            owners_of(fact_refs),
-            old,
-            values=(),
-            price=price,
-            cost=space.model.cost(price),
-            unmet_without=unmet_without,
-        )
+        items, cost = owners_of(fact_refs), space.model.cost(price)
+        yield PlanStep(StepKind.FIRST, field, items, old, values=(), price=price, cost=cost, unmet_without=unmet_without)
 
 
 class _Work(NamedTuple):

@@ -31,11 +31,8 @@ def build_want_pack(values: Mapping[str, tuple[Value | Absence, ...]], alike: tu
     )
     rules = [_build_want_rule(field, allowed) for field, allowed in values.items()]
     for number, condition in enumerate(alike, 1):
-        rules.append(
-            CompatibilityRule(
-                f"unfinished-upgrade-{number}", Always(TRUE), condition, "The nodes must end on one release, and none goes back."
-            )
-        )
+        why = "The nodes must end on one release, and none goes back."
+        rules.append(CompatibilityRule(f"unfinished-upgrade-{number}", Always(TRUE), condition, why))
     clauses = tuple(clause_of(rule, caps="not") for rule in rules)
     return compile_pack(Pack(id=YOU, issuer=YOU, subject="", revision="", tiers=tiers, documents=(), clauses=clauses))
 

@@ -123,9 +123,8 @@ def _is_safe(phase: Phase, catch_up: CatchUp, scope: Scope) -> bool:
     """Return whether the nodes that catch up get no new problem. A node that went to a wrong release is not followed."""
     evaluator = scope.evaluator
     on_nodes_behind = evaluator.failures(only_nodes(scope.start.baseline.assessment.stated, catch_up.behind))
-    unrelated = [
-        failure for failure in evaluator.failures(evaluator.deployment) if catch_up.change.keys().isdisjoint(failure.outcome.required)
-    ]
+    failures = evaluator.failures(evaluator.deployment)
+    unrelated = [failure for failure in failures if catch_up.change.keys().isdisjoint(failure.outcome.required)]
     old_failures = (*on_nodes_behind, *unrelated)
     for scheduled in phase.steps:
         if scheduled.pair is PairStatus.OMITTED:

@@ -21,9 +21,8 @@ def exclude_ways_through_kept(order: WorkOrder, targets: Targets) -> set[str]:
     changed_fields: set[str] = set()
     for phase in (*order.phases, *order.meanwhile):
         for scheduled in phase.steps:
-            changed_fields.update(
-                part.field for part in (scheduled.step, *scheduled.along) if scheduled.interim and part.field in search.constraints.keep
-            )
+            fields = (part.field for part in (scheduled.step, *scheduled.along))
+            changed_fields.update(field for field in fields if scheduled.interim and field in search.constraints.keep)
             if not changed_fields or scheduled.interim:
                 continue
             target = {(fact_ref, value) for fact_ref in fact_refs_set_by(scheduled.step) for value in scheduled.step.values}

@@ -25,9 +25,8 @@ def check_each_state(order: WorkOrder, targets: Targets) -> WorkOrder:
     """Return an order in which the system can run after every step. If there is none, return this one with its hazards."""
     if targets.solution is not None:
         order = make_safe(order, targets.solution, targets.lasting.planner, targets.scope.evaluator, targets.route)
-    return order._replace(
-        phases=_add_mixed_node_problems(order.phases, targets), meanwhile=_add_mixed_node_problems(order.meanwhile, targets)
-    )
+    phases = _add_mixed_node_problems(order.phases, targets)
+    return order._replace(phases=phases, meanwhile=_add_mixed_node_problems(order.meanwhile, targets))
 
 
 def _add_mixed_node_problems(phases: Sequence[Phase], targets: Targets) -> tuple[Phase, ...]:

@@ -75,13 +75,12 @@ class ProgramPlanner:
     def __init__(
         self, shared: SharedWork, plan_main: PlanMain, evaluator: ResultEvaluator, start: Deployment, parts: Sequence[Phase]
     ) -> None:
-        self._shared, self._plan_main, self._answers, self._parts = shared, plan_main, evaluator, parts
+        self._shared, self._plan_main, self._evaluator, self._parts = shared, plan_main, evaluator, parts
         self._states = [start, *(part.result for part in parts)]
 
     def list_work(self, program: Program, limits: Limits) -> Iterator[ProgramWork]:
         """Yield the work for a program, each as late as its deadline and the main plan allow."""
-        unmet_need: _Need | None = None
-        """A need that no release meets on the operating system so far."""
+        unmet_need: _Need | None = None  # No release meets it on the operating system so far.
         for position in range(len(self._states)):
             if unmet_need and not self._is_still_due(program, position, unmet_need.due):
                 yield ProgramWork(position, unmet_need.due)
@@ -104,8 +103,8 @@ class ProgramPlanner:
         others = last.filter_facts(lambda field, _: not field.startswith(OS_PREFIX) and field not in _MAIN_APPLICATION_FIELDS)
         for placed in place_other_machines(last):
             program, node = placed.program, placed.alone.node_views()[0]
-            need = self._read_need(program, self._answers.answer_for(others))
-            successor = longest_lasting(placed.field, node, self._answers.as_of)
+            need = self._read_need(program, self._evaluator.answer_for(others))
+            successor = longest_lasting(placed.field, node, self._evaluator.as_of)
             if need is None or successor is None:
                 continue
             release_of_nodes = last.node_views()[0].get(placed.field)
@@ -119,7 +118,7 @@ class ProgramPlanner:
 
     def list_problems(self, program: Program, position: int = -1) -> list[Problem]:
         """Return what keeps a program below the level at a position, by default after all parts."""
-        return self._select_problems(program, self._answers.answer_for(self._state_with_programs([program], position)))
+        return self._select_problems(program, self._evaluator.answer_for(self._state_with_programs([program], position)))
 
     def _select_problems(self, program: Program, answer: Answer) -> list[Problem]:
         program_problems = [problem for problem in answer.shown_problems if problem.application == program.full_name]
@@ -131,7 +130,7 @@ class ProgramPlanner:
         return self._states[position].without(_MAIN_APPLICATION_FIELDS).with_programs(programs)
 
     def _find_own_need(self, program: Program, position: int) -> _Need | None:
-        return self._read_need(program, self._answers.answer_for(self._state_with_programs([program], position)))
+        return self._read_need(program, self._evaluator.answer_for(self._state_with_programs([program], position)))
 
     def _read_need(self, program: Program, answer: Answer) -> _Need | None:
         """Return the program's problems, or else its end if that comes before the plan's last day."""
@@ -167,16 +166,14 @@ class ProgramPlanner:
 
     def _plan_next_steps(self, program: Program, position: int, limits: Limits, need: _Need) -> ProgramWork:
         """Return the next steps for a program; none if it is kept, or no better release runs on the operating system."""
-        dated = self._answers.list_programs(self._state_with_programs([program], position))
+        dated = self._evaluator.list_programs(self._state_with_programs([program], position))
         judged_program = next((candidate for candidate in dated if candidate.name == program.full_name), None)
         if limits.keep or judged_program is None:
             return ProgramWork(position, need.due)
         if isinstance(judged_program, DatedProgram):
             target = _choose_target(judged_program, limits)
-            steps_without_procedure = (
-                (_make_step_without_procedure(program, target, need, field=WORKLOAD_RELEASE, value=target),) if target else ()
-            )
-            return ProgramWork(position, need.due, steps_without_procedure)
+            upgrades = (_make_step_without_procedure(program, target, need, field=WORKLOAD_RELEASE, value=target),) if target else ()
+            return ProgramWork(position, need.due, upgrades)
 
         assert isinstance(judged_program, RuledProgram), "a program is judged by its dates or by rules"
         advice = self._plan_alone(program, judged_program.assessment.stated, position, limits)
@@ -208,7 +205,7 @@ class ProgramPlanner:
             releases = limits.want.get(WORKLOAD_RELEASE) or allow.get(WORKLOAD_RELEASE) or family
             candidates = {release: Program(name_of(WORKLOAD_RELEASE, release), program.source) for release in releases}
             for later in later_positions:
-                answer = self._answers.answer_for(self._state_with_programs(list(candidates.values()), later))
+                answer = self._evaluator.answer_for(self._state_with_programs(list(candidates.values()), later))
                 candidates = {release: target for release, target in candidates.items() if not self._select_problems(target, answer)}
             allow[WORKLOAD_RELEASE] = tuple(candidates)
         request = self._shared.request._replace(keep=(OS_RELEASE,), allow=allow, want=limits.want, issuers=(), path=False, reasons=False)

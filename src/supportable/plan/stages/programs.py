@@ -114,11 +114,8 @@ def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limi
     work: list[ProgramWork] = []
     missed_targets: list[EndedTarget] = []
     # A program is judged for each node whose operating system gives it another date.
-    by_name = {
-        judged_program.name: judged_program
-        for judged_program in evaluator.list_further_programs(evaluator.deployment)
-        if not judged_program.is_on_other_machine
-    }
+    programs = evaluator.list_further_programs(evaluator.deployment)
+    by_name = {judged.name: judged for judged in programs if not judged.is_on_other_machine}
     for judged_program in by_name.values():
         program = judged_program.program
         own_limits = _find_limits(limits, program, evaluator.deployment)
@@ -154,18 +151,16 @@ def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> 
     if is_other_instance(program, whole_system):
         # Another instance goes to the release that was chosen for the main one, but only by its own deadline.
         releases = limits.want.get(WORKLOAD_RELEASE) or limits.allow.get(WORKLOAD_RELEASE)
-        return Limits(
-            keep=(WORKLOAD_RELEASE,) if WORKLOAD_RELEASE in limits.keep else (), allow={WORKLOAD_RELEASE: releases} if releases else {}
-        )
+        keep = (WORKLOAD_RELEASE,) if WORKLOAD_RELEASE in limits.keep else ()
+        return Limits(keep=keep, allow={WORKLOAD_RELEASE: releases} if releases else {})
 
     def parse_limit(option: str, values_by_product: AllowedValues) -> AllowedValues:
         if product not in values_by_product:
             return {}
         if not read_application(program.full_name):
             return {WORKLOAD_RELEASE: tuple(name_release(str(name)) for name in values_by_product[product])}
-        return parse_field_values(
-            [f"{WORKLOAD_RELEASE}={name}" for name in values_by_product[product]], (), option, make_main(Deployment(""), program)
-        )
+        arguments = [f"{WORKLOAD_RELEASE}={name}" for name in values_by_product[product]]
+        return parse_field_values(arguments, (), option, make_main(Deployment(""), program))
 
     return Limits(
         keep=(WORKLOAD_RELEASE,) if product in limits.keep else (),

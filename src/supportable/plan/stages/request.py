@@ -17,11 +17,9 @@ class Request(NamedTuple):
     """The options of `plan`, and what the words of a typed request add to them."""
 
     level: Level = Level.FULL
-    """The level of support to reach."""
     issuers: tuple[str, ...] = ()
     """The vendors whose rules count; if empty, all whose rules apply."""
     keep: tuple[str, ...] = ()
-    """The fields that must not change."""
     allow: AllowedValues = {}  # noqa: RUF012 - never changed
     """The only values to which these fields may change."""
     cost: Path | None = None
@@ -40,7 +38,6 @@ class Request(NamedTuple):
     in_place: bool = False
     """Plan without a new cluster."""
     ignore_unread: bool = False
-    """Plan although some typed words were not read."""
     unread_limits: tuple[UnreadLimit, ...] = ()
     """Those of the unread words that seem to be a limit, each with the option that would state it."""
     choices: tuple[TargetChoice, ...] = ()
@@ -48,5 +45,4 @@ class Request(NamedTuple):
 
     @property
     def limits(self) -> Limits:
-        """The options that restrict the plan."""
         return Limits(self.keep, self.allow, self.want, self.in_place, self.until)

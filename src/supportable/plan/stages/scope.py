@@ -82,9 +82,8 @@ def apply_limits(shared: SharedWork, start: Start, *, in_place: bool, joining: t
     def packs_on(day: str) -> list[Compiled]:
         return carried.apply_to(multiply_out(evaluator_on(day).packs, divisions))
 
-    search = TargetSearch(
-        baseline, packs_on(question.as_of), packs_on, constraints, make_planner, shared.requirement_sets.setdefault(key, {})
-    )
+    requirement_sets = shared.requirement_sets.setdefault(key, {})
+    search = TargetSearch(baseline, packs_on(question.as_of), packs_on, constraints, make_planner, requirement_sets)
     _exclude_unwanted_changes(search, request, start)
     if not start.among_many:
         refuse_disputes(start.judgement, search.requirement_set.fields)
@@ -126,9 +125,8 @@ def _require_same_release(request: Request, start: Start) -> Iterator[Condition]
     catch_up = find_catch_up(WORKLOAD_RELEASE, stated)
     if catch_up and WORKLOAD_RELEASE in catch_up.change and WORKLOAD_RELEASE not in limited_releases:
         newest = catch_up.change[WORKLOAD_RELEASE]
-        avoided = short_term_releases(WORKLOAD_RELEASE).difference(
-            request.want.get(WORKLOAD_RELEASE, ()), request.allow.get(WORKLOAD_RELEASE, ())
-        )
+        asked = (*request.want.get(WORKLOAD_RELEASE, ()), *request.allow.get(WORKLOAD_RELEASE, ()))
+        avoided = short_term_releases(WORKLOAD_RELEASE).difference(asked)
         later = [release for release in FIELDS[WORKLOAD_RELEASE].values if is_later(WORKLOAD_RELEASE, newest, release)]
         yield Is(WORKLOAD_RELEASE, (newest, *(release for release in later if release not in avoided)))
 

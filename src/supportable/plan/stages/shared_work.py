@@ -47,7 +47,7 @@ class SharedWork:
         about: Deployment | None = None,
         asides: EvidenceExtras = NO_EXTRAS,
     ) -> None:
-        """`waivers` and `asides` belong to the deployment called `name`. `topics` are those stated by any of the deployments.
+        """`waivers` and the evidence's extras (`asides`) belong to the deployment `name`. `topics` are those that any deployment states.
 
         If all plans are `about` one deployment, the packs of uninvolved issuers are not loaded.
         """
@@ -62,9 +62,8 @@ class SharedWork:
         changes_vendor = about is not None and on_successor(fill_missing_nodes(about).deployment, model) is not None
         needs_all_packs = waivers or asides.non_member_servers or changes_vendor
         self.packs = PacksByDay(question, topics, None if needs_all_packs else about)
-        self.model = with_topic_moves(
-            with_releases(model, (compiled.pack for compiled in self.packs.today)), topics, (pack.whole for pack in self.packs.dated())
-        )
+        model = with_releases(model, (compiled.pack for compiled in self.packs.today))
+        self.model = with_topic_moves(model, topics, (pack.whole for pack in self.packs.dated()))
         known_issuers = {compiled.pack.issuer for compiled in self.packs.today}
         for issuer in request.issuers:
             if issuer not in known_issuers:
@@ -104,7 +103,6 @@ class SharedWork:
         return make_judgement(deployment, self.selected_packs, as_of=as_of, known=known, waivers=self.waivers_on(as_of))
 
     def shared_on(self, day: str, *, brief: bool) -> SharedAnswers:
-        """Return the cache of answers for a day."""
         return self._answer_caches.setdefault((day, brief), SharedAnswers(brief=brief))
 
     def evaluator_on(self, day: str, deployment: Deployment, *, involved: tuple[str, ...], brief: bool) -> ResultEvaluator:

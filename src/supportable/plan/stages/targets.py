@@ -107,9 +107,9 @@ def _name_allowed_updates(solution: Solution, request: Request, planner: Planner
         for field, node in planner.direct_changes(solution.choice):
             if field == release:
                 choice.setdefault((update, node), request.allow[update][-1])
-    return (
-        solution if choice == solution.choice else build_solution(planner, choice, scope.evaluator.packs, scope.search.constraints.issuers)
-    )
+    if choice == solution.choice:
+        return solution
+    return build_solution(planner, choice, scope.evaluator.packs, scope.search.constraints.issuers)
 
 
 def _choose_route(request: Request, scope: Scope) -> Route:

@@ -25,9 +25,8 @@ def list_unread_words(deployment: Deployment) -> list[str]:
 
 def drop_unread_words(deployment: Deployment) -> Deployment:
     """Return a deployment with all its facts, but without the typed words that gave none."""
-    return deployment.with_phrases(phrase for phrase in deployment.parsed_phrases if not _is_typed_and_unread(phrase)).with_unread_clauses(
-        ()
-    )
+    phrases = (phrase for phrase in deployment.parsed_phrases if not _is_typed_and_unread(phrase))
+    return deployment.with_phrases(phrases).with_unread_clauses(())
 
 
 def _is_typed_and_unread(phrase: ParsedPhrase) -> bool:
