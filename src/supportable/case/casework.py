@@ -297,9 +297,8 @@ def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> file
         lines = StringIO(decode(path.read_bytes()), newline=None)
         return files.import_case(store, lines, Place(str(path)), summarise)
     except OSError as error:
-        raise UsageError(
-            f"`{path}` cannot be read: {reason_of(error)}", hint="specify a file written by `supportable case export`"
-        ) from None
+        hint = "specify a file written by `supportable case export`"
+        raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint=hint) from None
 
 
 def store_at(where: str) -> CaseStore:

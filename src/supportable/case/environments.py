@@ -80,9 +80,8 @@ def judge_environment(
         unread = find_clauses((phrase.shown for phrase in deployment.parsed_phrases if not phrase.values), deployment.unread_clauses)
         missing = tuple(f"`{words}` was not understood" for words in (*unread, *deployment.list_remarks())) or missing
     if vouched and deciding_level in ("limited", "unsupported"):
-        raise CaseError(
-            f"cannot vouch for `{deployment.name}`: {support.why}", hint="vouching can cover unknown facts, but cannot override known ones"
-        )
+        hint = "vouching can cover unknown facts, but cannot override known ones"
+        raise CaseError(f"cannot vouch for `{deployment.name}`: {support.why}", hint=hint)
     snapshot = _snapshot_of(reading.deployment, case, store)
     digest = sha256(snapshot).hexdigest()
     environment = Environment(
@@ -139,7 +138,6 @@ def _list_unmet_lab_needs(case: CaseFile, lab: Deployment) -> Iterator[tuple[str
 
 
 def _list_absent_components(case: CaseFile, present: Sequence[Component]) -> tuple[str, ...]:
-    """Return the ids of the case's third-party components that an environment lacks."""
     present_ids = {component.id for component in present}
     if not has_cluster_service(entries_of(case.log)):
         present_ids.add(CLUSTER_SERVICE.id)  # In this case it is only a placeholder, which no environment can lack.

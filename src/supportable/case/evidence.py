@@ -74,20 +74,14 @@ def add_evidence(
     fields = evidence_fields(reading._replace(deployment=deployment), verdict, answer)
     fields["third_party"] = [component.plain() for component in with_former_ids(case.components, components_of(deployment, policy.issuer))]
     snapshot = canonical_json(snapshot_of(deployment))
-    after = record_entry(
-        store, case, AddEvidence(fields, by, when), at, {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}, entry_details
-    )
+    blobs = {sha256(snapshot).hexdigest(): snapshot, **(contents or {})}
+    after = record_entry(store, case, AddEvidence(fields, by, when), at, blobs, entry_details)
     remarks = _list_remarks(case, after, deployment, reading)
     if answer is not None and (vendor_remark := vendor_line(answer, policy.issuer)):
         remarks = (vendor_remark, *remarks)
     changes = tuple(_find_changes(case, after))
-    return after, EvidenceComparison(
-        before=case_headline(case),
-        after=case_headline(after),
-        changes=changes,
-        today=_headline_by_todays_policy(after, today),
-        remarks=remarks,
-    )
+    todays_headline = _headline_by_todays_policy(after, today)
+    return after, EvidenceComparison(case_headline(case), case_headline(after), changes, todays_headline, remarks)
 
 
 def _list_remarks(before: CaseFile, after: CaseFile, deployment: Deployment, reading: Reading) -> tuple[str, ...]:

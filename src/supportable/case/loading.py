@@ -12,16 +12,9 @@ from itertools import accumulate
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from supportable.case.duties import case_policy
 from supportable.case.duties.answers import vendor_answer
-from supportable.case.duties.case_policy import (
-    CasePolicy,
-    ContentSource,
-    duties_of,
-    question_of,
-    stored_deployment,
-    stored_policy,
-    verdict_under,
-)
+from supportable.case.duties.case_policy import CasePolicy, ContentSource
 from supportable.case.duties.components import components_in
 from supportable.case.duties.rules import Duty
 from supportable.case.erasure import refill_emptied_events
@@ -58,7 +51,7 @@ class ContentsWithNew(NamedTuple):
 def load_case(store: CaseStore, name: str, cache: Path | None) -> CaseFile:
     """Load a case with the policy that it was opened under."""
     log = read_log(store, name)
-    return case_from_log(store, log, stored_policy(store, log[0].body, cache))._replace(store=store.option)
+    return case_from_log(store, log, case_policy.stored_policy(store, log[0].body, cache))._replace(store=store.option)
 
 
 def read_log(store: CaseStore, name: str) -> tuple[Event, ...]:
@@ -94,12 +87,12 @@ def case_from_log(store: ContentSource, log: tuple[Event, ...], policy: CasePoli
 
 
 def _check_evidence(store: ContentSource, opening: Mapping[str, Any], evidence: Mapping[str, Any], policy: CasePolicy) -> CheckedEvidence:
-    deployment = stored_deployment(store, evidence["deployment"]["digest"])
-    verdict = verdict_under(deployment, policy)
+    deployment = case_policy.stored_deployment(store, evidence["deployment"]["digest"])
+    verdict = case_policy.verdict_under(deployment, policy)
     if "answer" in evidence:
         return CheckedEvidence(deployment, verdict, evidence["answer"])
     # Cases from earlier versions have no stored answer. Their duties still depend on the known facts alone.
-    answer = vendor_answer(verdict, question_of(opening))
+    answer = vendor_answer(verdict, case_policy.question_of(opening))
     if answer is not None:
         answer.pop("duties_assumed", None)
     return CheckedEvidence(deployment, verdict, answer)
@@ -117,7 +110,7 @@ def build_case(log: tuple[Event, ...], checks: Sequence[CheckedEvidence], policy
 
 def _find_duties(log: Sequence[Event], checks: Sequence[CheckedEvidence], policy: CasePolicy, component: Component) -> ComponentDuties:
     as_of = log[0].body["as_of"]
-    duty_sets = [duties_of(check.verdict, check.deployment, policy, check.answer, component, as_of) for check in checks]
+    duty_sets = [case_policy.duties_of(check.verdict, check.deployment, policy, check.answer, component, as_of) for check in checks]
     if len(duty_sets) > 1 and ledger_of(log, component).state.removal_stage == "done":
         duty_sets = list(accumulate(duty_sets, duties_after_removal))
     # Each set of duties holds until the next evidence arrives.

@@ -91,16 +91,13 @@ def run_lab_for_case(
         message = f"the goal of `{lab.name}` differs from the goal of the trials already recorded in case `{name}`"
         raise CaseError(message, hint=f"set `goal: {{{goal_text}}}` in the lab file")
     if goal != case_goal:
-        case = casework.record_entry(
-            store, case, RecordEntry(what="goal", by=by, when=now(), details=goal.to_json()), now(), None, entry_details
-        )
+        new_goal = RecordEntry(what="goal", by=by, when=now(), details=goal.to_json())
+        case = casework.record_entry(store, case, new_goal, now(), entry_details=entry_details)
     environments: dict[str, Environment] = {}
     contents: dict[str, bytes] = {}
-    for lab_environment in lab.environments:
-        environment, snapshot = judge_environment(
-            case, store, [lab_environment.deployment], lab_environment.name, lab_environment.role, cache
-        )
-        environments[lab_environment.name] = environment
+    for described in lab.environments:
+        environment, snapshot = judge_environment(case, store, [described.deployment], described.name, described.role, cache)
+        environments[described.name] = environment
         contents |= snapshot
     trials = perform(lab, folder, _make_stop_condition(goal), on_progress, now)
     recorded = {(attempt.environment, attempt.when, attempt.outcome) for attempt in case.ledger.attempts}

@@ -178,7 +178,7 @@ def cause_rows(case: CaseFile) -> list[tuple[str, str]]:
 
 
 def _describe_state(case: CaseFile) -> Iterator[tuple[str, str, str]]:
-    """Yield the name, the label and the value in words of each field of the state that has something to show."""
+    """Yield the key, the label and the value in words of each field of the state that has something to show."""
     fill = case.component.fill
     for key, (label, words_by_value) in _STATE_WORDS.items():
         phrase = fill(words_by_value[case.ledger.state.by_key()[key]])

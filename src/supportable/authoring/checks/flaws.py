@@ -53,7 +53,6 @@ FLAW_KINDS = {
     "dates not read": "a release has end dates, but no rule that applies to it reads them",
     "no way out": "no deployment with these facts reaches the best tier",
 }
-"""Every kind of flaw, and what it means."""
 
 
 class Flaw(NamedTuple):

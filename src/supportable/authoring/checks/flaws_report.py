@@ -123,12 +123,8 @@ def _pack_lines(result: PackLint, show_notes: bool, width: int) -> Iterator[str]
     for task in result.to_do:
         yield from wrap_lines(f"{result.pack}: to do: {task}", width, 0, 2)
     if show_notes and result.undetectable_topics:
-        yield from wrap_lines(
-            f"{result.pack}: {_describe_undetectable_topics(result.undetectable_topics)}: {', '.join(result.undetectable_topics)}",
-            width,
-            0,
-            2,
-        )
+        topics = result.undetectable_topics
+        yield from wrap_lines(f"{result.pack}: {_describe_undetectable_topics(topics)}: {', '.join(topics)}", width, 0, 2)
         yield from wrap_lines(f"hint: {_UNDETECTABLE_TOPIC_HINT}", width, 0, 2)
 
     note_count = _count_notes(result.flaws)

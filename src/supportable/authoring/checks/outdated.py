@@ -8,13 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
+from supportable.authoring.checks import reading_flaws
 from supportable.authoring.checks.flaws import ERROR, NOTE, Flaw
-from supportable.authoring.checks.reading_flaws import (
-    missing_release_column_flaws,
-    outdated_pack_flaws,
-    outdated_revision_flaws,
-    wide_table_flaws,
-)
 from supportable.authoring.checks.release_gaps import release_gaps, table_gaps
 from supportable.authoring.checks.wording import unknown_evaluators
 from supportable.facts.dates import NO_DATE
@@ -43,8 +38,9 @@ def outdated_flaws(packs: Sequence[Pack], upkeep: Mapping[str, Upkeep], built_in
     for flaw in (*release_gaps(in_force, looked_for), *table_gaps(in_force, looked_for, severity)):
         flaws[pack_of_clause[flaw.clauses[0]]].append(flaw)
 
-    table_flaws = (*wide_table_flaws(in_force, severity), *missing_release_column_flaws(in_force, severity))
-    revision_flaws = (*outdated_pack_flaws(packs, severity), *outdated_revision_flaws(in_force, upkeep, severity))
-    for pack_id, flaw in (*revision_flaws, *table_flaws, *unknown_evaluators(packs)):
+    table_flaws = (*reading_flaws.wide_table_flaws(in_force, severity), *reading_flaws.missing_release_column_flaws(in_force, severity))
+    old_packs = reading_flaws.outdated_pack_flaws(packs, severity)
+    old_revisions = reading_flaws.outdated_revision_flaws(in_force, upkeep, severity)
+    for pack_id, flaw in (*old_packs, *old_revisions, *table_flaws, *unknown_evaluators(packs)):
         flaws[pack_id].append(flaw)
     return flaws

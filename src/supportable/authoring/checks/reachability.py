@@ -73,8 +73,8 @@ def reachability_of(packs: Sequence[Pack], day: str) -> Reachability:
         similar_starts, _ = groups.setdefault(key, ([], blockers))
         similar_starts.append(start)
     flaws = (_flaw(packs[0].issuer, alike_starts, blockers, day) for alike_starts, blockers in groups.values())
-    stuck = tuple(witness_of(start) for alike_starts, _ in groups.values() for start in alike_starts)
-    return Reachability(flaws=tuple(flaws), blocked_facts=stuck, looked_at=looked_at, unfinished=tuple(unfinished))
+    blocked_facts = tuple(witness_of(start) for alike_starts, _ in groups.values() for start in alike_starts)
+    return Reachability(flaws=tuple(flaws), blocked_facts=blocked_facts, looked_at=looked_at, unfinished=tuple(unfinished))
 
 
 def list_requirements(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:

@@ -114,9 +114,8 @@ def wide_table_flaws(packs: Sequence[Pack], severity: Mapping[str, str]) -> Iter
                 yield pack.id, _too_wide_flaw(severity[pack.id], message, clause)
             continue
         for table, row, release in _wide_rows(clause, pack):
-            message = (
-                f"row `{row.id}` of `{table.id}` allows {name_of(WORKLOAD_RELEASE, release)}, which neither the row nor its clause names"
-            )
+            release_name = name_of(WORKLOAD_RELEASE, release)
+            message = f"row `{row.id}` of `{table.id}` allows {release_name}, which neither the row nor its clause names"
             yield pack.id, _too_wide_flaw(severity[pack.id], message, clause)
 
 
@@ -168,7 +167,7 @@ def _too_wide_flaw(severity: str, message: str, clause: Clause) -> Flaw:
 
 
 def _requirements_without_life_cycles(packs: Sequence[Pack]) -> list[tuple[Clause, Pack]]:
-    """Return the requirements with their packs, except life cycles, which only say when releases end."""
+    """Life cycles are left out because they only say when releases end."""
     return [(clause, pack) for clause, pack in list_requirements(packs) if not clause.life_cycle]
 
 

@@ -141,9 +141,8 @@ def _with_git_dates(life_cycle: LifeCycle, path: Path, retrieved: str) -> LifeCy
     if dated_life_cycle == life_cycle:
         return life_cycle
     commit = checkout.newest()
-    return dated_life_cycle._replace(
-        revision=f"commit {commit[:12]} of {checkout.day(commit)}", is_from_shallow_clone=checkout.is_shallow()
-    )
+    revision = f"commit {commit[:12]} of {checkout.day(commit)}"
+    return dated_life_cycle._replace(revision=revision, is_from_shallow_clone=checkout.is_shallow())
 
 
 def export_dates(name: str, packs: Sequence[str], folder: Path) -> str:

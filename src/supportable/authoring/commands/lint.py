@@ -147,10 +147,8 @@ def _check_each_pack(linted: Sequence[_LoadedPack], packs: Sequence[Path | str])
         else:
             pack_results.append(_add_flaws_from_answers(_check_pack(loaded), loaded, check_deployment))
     evidence = find_detectable_facts()
-    return [
-        result._replace(undetectable_topics=list_undetectable_topics(loaded.pack, evidence))
-        for result, loaded in zip(pack_results, linted, strict=True)
-    ]
+    topics_by_pack = [list_undetectable_topics(loaded.pack, evidence) for loaded in linted]
+    return [result._replace(undetectable_topics=topics) for result, topics in zip(pack_results, topics_by_pack, strict=True)]
 
 
 def _check_typical_systems(linted: Sequence[_LoadedPack], cache: Path | None) -> tuple[Flaw, ...]:
@@ -163,7 +161,6 @@ def _check_typical_systems(linted: Sequence[_LoadedPack], cache: Path | None) ->
 
 
 def _add_flaws(pack_results: Sequence[PackLint], flaws_by_pack: Sequence[Sequence[Flaw]]) -> list[PackLint]:
-    """Append one list of flaws to each pack's result."""
     return [result._replace(flaws=(*result.flaws, *flaws)) for result, flaws in zip(pack_results, flaws_by_pack, strict=True)]
 
 
@@ -202,7 +199,6 @@ def _find_harmless_traps(loaded_pack: _LoadedPack, linted: Sequence[_LoadedPack]
 
 
 def _list_topics(pack_name: str) -> list[str]:
-    """Return the topics that a pack's vocabulary defines."""
     vocabulary = latest_vocabulary(pack_name)
     return [topic.name for topic in vocabulary.topics] if vocabulary else []
 

@@ -166,9 +166,8 @@ def policy_schema(name: str) -> str:
 
     if name not in SCHEMAS:
         suggestion = nearest(name, SCHEMAS)
-        raise UsageError(
-            f"unknown schema `{name}`", hint=f"did you mean `{suggestion}`?" if suggestion else f"schemas: {', '.join(SCHEMAS)}"
-        )
+        hint = f"did you mean `{suggestion}`?" if suggestion else f"schemas: {', '.join(SCHEMAS)}"
+        raise UsageError(f"unknown schema `{name}`", hint=hint)
     return schemas.schema(name)
 
 
@@ -199,6 +198,5 @@ def explain(words: Sequence[str], question: PolicyQuery, width: int) -> str:
             return packs_report.explain_clause(clause, with_examples, width, dates)
         all_ids += ids
     suggestion = nearest(typed_text, all_ids)
-    raise UsageError(
-        f"unknown clause `{typed_text}`", hint=f"did you mean `{suggestion}`?" if suggestion else "all clauses: `supportable policy show`"
-    )
+    hint = f"did you mean `{suggestion}`?" if suggestion else "all clauses: `supportable policy show`"
+    raise UsageError(f"unknown clause `{typed_text}`", hint=hint)

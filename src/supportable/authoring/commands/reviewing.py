@@ -171,9 +171,9 @@ class Reviewer:
                 raise UsageError(f"`{file}` is larger than {SIZE_MAX >> 20} MiB", hint="save the page as HTML only, or as text")
             else:
                 media_type = "text/html" if file.suffix.casefold() in (".html", ".htm") else ""
-                reply = Download(file.name, _read(file), media_type)
+                download = Download(file.name, _read(file), media_type)
                 day = min(date.fromtimestamp(saved_at).isoformat(), self._today)
-                pages[ids[file.stem.casefold()]] = _SavedPage(reply, day)
+                pages[ids[file.stem.casefold()]] = _SavedPage(download, day)
         if not pages:
             raise UsageError(f"`{folder}` has no saved page of these documents", hint=hint)
         return pages

@@ -50,11 +50,10 @@ def first_files(info: DocumentInfo, text: str, words: int = WORDS_MAX) -> dict[s
         return {}
     hash_width = max(len(sentence.hash) for sentence in all_sentences)
     lines = [f"{sentence.hash:<{hash_width}}  {_first_words(sentence.text, words)}".rstrip() for sentence in all_sentences]
+    clauses = _CLAUSES_TEMPLATE.replace("DOCUMENT", _quoted(info.document)).replace("PREFIX", info.document.lower())
     return {
         "pack.yaml": _pack_yaml(info),
-        f"clauses/{info.document}.yaml": _CLAUSES_TEMPLATE.replace("DOCUMENT", _quoted(info.document)).replace(
-            "PREFIX", info.document.lower()
-        ),
+        f"clauses/{info.document}.yaml": clauses,
         f"sentences/{info.document}.txt": "\n".join([*_WORK_LIST_HEADER.replace("DOCUMENT", info.document).splitlines(), *lines]) + "\n",
     }
 

@@ -135,9 +135,8 @@ def packs_in(source: Path) -> dict[str, dict[str, bytes]]:
     packs_by_name: dict[str, dict[str, bytes]] = {}
     for pack_path in pack_paths:
         if pack_path.name in packs_by_name:
-            raise UsageError(
-                f"`{source}` contains two packs named `{pack_path.name}`", hint="specify a source that contains each pack once"
-            )
+            hint = "specify a source that contains each pack once"
+            raise UsageError(f"`{source}` contains two packs named `{pack_path.name}`", hint=hint)
         damage = next((f"{path}: {reason}" for path, reason in unread_files.items() if pack_path in (path, *path.parents)), None)
         if damage is not None:
             raise SupportableError(f"a part of the pack `{pack_path.name}` could not be read: {damage}", hint="fetch the file again")

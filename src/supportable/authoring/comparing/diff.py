@@ -17,7 +17,6 @@ from supportable.policy.engine.documents import Document
 ADDED, REMOVED, CHANGED = "added", "removed", "changed"
 
 VERDICT_PARTS = ("kind", "applies", "requires", "caps", "yields_to", "dates")
-"""The parts of a clause that can change a verdict."""
 
 
 class ChangedPart(NamedTuple):
@@ -38,7 +37,6 @@ class PackChange(NamedTuple):
 
     @property
     def affects_verdicts(self) -> bool:
-        """Whether a part changed that can change a verdict."""
         return self.how != CHANGED or any(part.name in VERDICT_PARTS for part in self.parts)
 
 

@@ -92,9 +92,8 @@ def _effect_lines(effect: Effect, width: int) -> Iterator[str]:
         outcome = "changes no verdict by itself" if effect.is_exhaustive else "not fully checked (search limit reached)"
         yield from wrap_lines(f"{effect.clause}: {outcome}", width, 2, 4)
         return
-    yield from wrap_lines(
-        f"{effect.clause}: {describe_level(effect.before)} becomes {describe_level(effect.after)}, on {effect.day}", width, 2, 4
-    )
+    old_level, new_level = describe_level(effect.before), describe_level(effect.after)
+    yield from wrap_lines(f"{effect.clause}: {old_level} becomes {new_level}, on {effect.day}", width, 2, 4)
     before, after = describe_outcome(effect.before, effect), describe_outcome(effect.after, effect)
     reason = "it caps at a different tier" if before == after else f"it {before} before, and {after} after"
     yield from wrap_lines(f"because {reason}", width, 4, 6)

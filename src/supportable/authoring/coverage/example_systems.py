@@ -66,7 +66,6 @@ def values_to_try(clauses: Iterable[tuple[Clause, Pack]]) -> dict[str, tuple[Val
 
 
 SYSTEM_KIND_FIELDS = ("workload.product", "cluster.service", "nodes.os.release", "workload.release", "workload.topology")
-"""The fields that say what kind of system it is."""
 
 
 def is_possible(known: KnownValues) -> bool:

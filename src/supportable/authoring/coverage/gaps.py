@@ -191,10 +191,8 @@ def _uncovered_systems(packs: Sequence[Compiled]) -> tuple[list[SupportGap], int
     if not uncovered:
         return [], total
     gap = Gap(kind="nobody speaks", why="no document of any issuer applies to this deployment", course=(), clauses=())
-    support_gap = SupportGap(
-        provider="", issue="", gap=gap, witness=uncovered[0], groups=len(uncovered), other_witnesses=tuple(uncovered[1:])
-    )
-    return [support_gap], total
+    witness, *others = uncovered
+    return [SupportGap(provider="", issue="", gap=gap, witness=witness, groups=len(uncovered), other_witnesses=tuple(others))], total
 
 
 def _further_facts(values: Mapping[str, tuple[Value | Absence, ...]]) -> Iterator[example_systems.Facts]:

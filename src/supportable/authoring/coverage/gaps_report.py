@@ -67,9 +67,8 @@ def render(
 
 def _silent_vendor_lines(makers: Sequence[str], packs: Sequence[Pack], width: int) -> Iterator[str]:
     names = ", ".join(name_of_value("cluster.service", maker) for maker in makers)
-    yield from wrap_lines(
-        f"Responsibilities: no published policy was found from the vendors of {names}. Agree on them by contract.", width, 0, 0
-    )
+    text = f"Responsibilities: no published policy was found from the vendors of {names}. Agree on them by contract."
+    yield from wrap_lines(text, width, 0, 0)
     for pack in packs:
         for clause in pack.clauses:
             if clause.kind == "responsibility" and clause.party == "cluster-vendor":
@@ -81,8 +80,8 @@ def _search_coverage(search: GapSearch) -> str:
     sets_tried = "all" if search.fact_sets == search.total_fact_sets else f"the first {search.fact_sets} of"
     return (
         f"{combinations_tried} {search.total_combinations} combinations of {', '.join(search.fields)}, "
-        f"which fall into {counted(search.groups, 'group')} by the duties that apply; {sets_tried} {search.total_fact_sets} sets of two to four "
-        "facts that no document might cover; each value represents all values that the clauses treat the same"
+        f"which fall into {counted(search.groups, 'group')} by the duties that apply; {sets_tried} {search.total_fact_sets} sets "
+        "of two to four facts that no document might cover; each value represents all values that the clauses treat the same"
     )
 
 

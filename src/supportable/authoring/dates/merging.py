@@ -214,9 +214,8 @@ class ProductMerge:
         self, kind: DifferenceKind, cycle: Cycle, date: str = "", our_day: str | None = None, source_day: str | None = None
     ) -> None:
         release = self._product.release_name(cycle.name, cycle.label)
-        self._differences.append(
-            Difference(kind, self._product, release, date, our_day, source_day, self._overrides.get((cycle.name, date)))
-        )
+        override = self._overrides.get((cycle.name, date))
+        self._differences.append(Difference(kind, self._product, release, date, our_day, source_day, override))
 
 
 def classify_change(old_last_day: str | None, new_last_day: str | None, today: str) -> DifferenceKind:

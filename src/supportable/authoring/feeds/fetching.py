@@ -89,9 +89,8 @@ def _refusal(source: str, why: str, hint: str) -> SupportableError:
     if is_address(source):
         with suppress(ValueError):  # an address may hold a password
             source_without_password = source.replace(urlsplit(source).netloc, urlsplit(source).netloc.rpartition("@")[2], 1)
-    return SupportableError(
-        f"the feed `{source_without_password}` was not used: {why}", hint=f"{hint}; the installed policies are unchanged"
-    )
+    message = f"the feed `{source_without_password}` was not used: {why}"
+    return SupportableError(message, hint=f"{hint}; the installed policies are unchanged")
 
 
 def _trusted_signer(root: bytes, keys_folder: Path, trust: str) -> str:

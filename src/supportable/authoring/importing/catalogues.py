@@ -162,9 +162,8 @@ def _parse_source(tree: YamlMapping, problems: Problems) -> CatalogueSource:
     if published and not is_date(published):
         problems.add(f"`{published}` is not a date", place_of(table, "published"), "write YYYY-MM-DD")
     name, title, address = (_required_text(table, key, problems) for key in ("id", "title", "address"))
-    return CatalogueSource(
-        id=name, title=title, address=address, published=published, section=_optional_text(table, "section") or "the list"
-    )
+    section = _optional_text(table, "section") or "the list"
+    return CatalogueSource(id=name, title=title, address=address, published=published, section=section)
 
 
 def _parse_grade(tree: YamlMapping, key: str, problems: Problems) -> Grade:
@@ -198,9 +197,8 @@ def _check_field(name: YamlScalar, listing: str, problems: Problems) -> bool:
         problems.add(f"unknown field `{name.text}`", name.place, typo_hint(name.text, FIELDS, "All fields: `supportable facts --fields`"))
         return False
     if field.listing not in (None, listing or None):
-        problems.add(
-            f"`{name.text}` belongs to each of the {field.listing}", name.place, f"add `of: {field.listing}`, or use another field"
-        )
+        hint = f"add `of: {field.listing}`, or use another field"
+        problems.add(f"`{name.text}` belongs to each of the {field.listing}", name.place, hint)
         return False
     return True
 
@@ -208,9 +206,8 @@ def _check_field(name: YamlScalar, listing: str, problems: Problems) -> bool:
 def _parse_columns(tree: YamlMapping, listing: str, problems: Problems) -> tuple[Column, ...]:
     node = tree.get("columns")
     if not isinstance(node, YamlMapping) or not node.pairs:
-        problems.add(
-            "`columns` must be a mapping from fields to columns", place_of(tree, "columns"), "write `columns: {components.model: Model}`"
-        )
+        hint = "write `columns: {components.model: Model}`"
+        problems.add("`columns` must be a mapping from fields to columns", place_of(tree, "columns"), hint)
         return ()
     return tuple(_parse_column(name, value, problems) for name, value in node.pairs if _check_field(name, listing, problems))
 
@@ -219,9 +216,8 @@ def _parse_column(name: YamlScalar, node: YamlNode, problems: Problems) -> Colum
     if isinstance(node, YamlScalar):
         return Column(field=name.text, column=node.text, match="exactly", empty_is_any=False, names={})
     if not isinstance(node, YamlMapping):
-        problems.add(
-            f"`{name.text}` must name a column", node.place, "write the name of the column, or `{column: ..., match: equal-or-later}`"
-        )
+        hint = "write the name of the column, or `{column: ..., match: equal-or-later}`"
+        problems.add(f"`{name.text}` must name a column", node.place, hint)
         return Column(field=name.text, column="", match="exactly", empty_is_any=False, names={})
     check_keys(node, ("column", "match", "empty", "names"), problems)
     match = one_of(_optional_text(node, "match"), MATCHES, node, "match", problems) or "exactly"
@@ -261,11 +257,8 @@ def parse_entries(mapping: CatalogueMapping, rows: Sequence[RawRow], problems: P
         return ()
     missing = [name for name in dict.fromkeys(mapped_columns) if name not in rows[0].texts]
     for column in missing:
-        problems.add(
-            f"the catalogue has no column `{column}`",
-            rows[0].place,
-            typo_hint(column, rows[0].texts, f"columns: {', '.join(rows[0].texts)}"),
-        )
+        hint = typo_hint(column, rows[0].texts, f"columns: {', '.join(rows[0].texts)}")
+        problems.add(f"the catalogue has no column `{column}`", rows[0].place, hint)
     if missing:
         return ()
     distinct_entries: dict[tuple[tuple[str | None, ...], ValidityPeriod], CatalogueEntry] = {}
@@ -293,9 +286,8 @@ def _parse_cell(column: Column, row: RawRow, problems: Problems) -> str | None:
     text = row.texts.get(column.column, "").strip()
     if not text:
         if not column.empty_is_any:
-            problems.add(
-                f"the cell in `{column.column}` is empty", row.place, "add `empty: any` to this column if an empty cell means any value"
-            )
+            hint = "add `empty: any` to this column if an empty cell means any value"
+            problems.add(f"the cell in `{column.column}` is empty", row.place, hint)
         return None
     return _parse_value(column.field, text, row.place, column.names, problems)
 

@@ -155,7 +155,8 @@ def _write_offer(life_cycle: LifeCycle) -> str:
         bought = _for_every_node(f"{{any: [{is_supported}, {is_extended}]}}")
     included = f" included: {product.included}," if product.included else ""
     covers = quoted(product.limits) if product.limits else "unknown"
-    return f"{{name: {product.extended_support},{included} covers: {covers}, lifts: [{life_cycle.document}.within-life-cycle], bought: {bought}}}"
+    lifted = f"{life_cycle.document}.within-life-cycle"
+    return f"{{name: {product.extended_support},{included} covers: {covers}, lifts: [{lifted}], bought: {bought}}}"
 
 
 def _unreleased_lines(life_cycle: LifeCycle) -> list[str]:

@@ -55,7 +55,7 @@ class Product(NamedTuple):
     extended_support: str
     """The name of the extended support that the vendor sells."""
     addition_years: int | None
-    """How long that lasts at most."""
+    """How long extended support lasts at most."""
     tier_after_end: str | None
     """The tier (the vendor's grade of support) after the end of support, if the vendor still helps those who bought nothing."""
     product_alone: bool

@@ -128,9 +128,8 @@ def _write_cycle(cycle: Cycle) -> str:
 def _write_vocabulary(document: str, products: Sequence[OwnProduct]) -> str:
     lines = ["values:", "  workload.product:"]
     for product in products:
-        lines.append(
-            f"    - {{id: {quoted(product.id)}, name: {quoted(product.name)}, aliases: {_write_list(product.aliases)}, secondary: true}}"
-        )
+        aliases = _write_list(product.aliases)
+        lines.append(f"    - {{id: {quoted(product.id)}, name: {quoted(product.name)}, aliases: {aliases}, secondary: true}}")
     lines.append("  workload.release:")
     for product in products:
         lines += [

@@ -145,9 +145,8 @@ def render_listing(packs: Iterable[Pack], width: int) -> str:
         count = Counter(clause.citation.document for clause in pack.clauses)
         for document in pack.documents:
             confidence = CONFIDENCE_WORDS[document.confidence] or "read in full"
-            lines += wrap_lines(
-                f"{document.id}: {document.title}; {document.revision}; {confidence}; {count[document.id]} clauses", width, 2, 6
-            )
+            text = f"{document.id}: {document.title}; {document.revision}; {confidence}; {count[document.id]} clauses"
+            lines += wrap_lines(text, width, 2, 6)
     return "\n".join(lines) + "\n"
 
 

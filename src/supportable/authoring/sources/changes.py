@@ -21,6 +21,7 @@ from itertools import groupby
 from typing import NamedTuple
 
 from supportable.authoring.sources import baselines
+from supportable.authoring.sources.baselines import Baseline, Quotation, Role, SentenceHash
 from supportable.authoring.sources.paragraphs import Paragraph
 from supportable.formatting.words import counted
 
@@ -59,18 +60,16 @@ class ReviewItem(NamedTuple):
         return [" ".join(sentence.text for sentence in paragraph) for paragraph in self.paragraphs]
 
 
-def missing_from(text: Sequence[Paragraph], quotations: Sequence[baselines.Quotation]) -> list[baselines.Quotation]:
+def missing_from(text: Sequence[Paragraph], quotations: Sequence[Quotation]) -> list[Quotation]:
     """Return the quotations that are not in a text."""
     all_words = " ".join(paragraph.words for paragraph in text if paragraph.words)
     return [quotation for quotation in quotations if not quotation.is_in(all_words)]
 
 
-def items_to_review(baseline: baselines.Baseline, text: Sequence[Paragraph], quotations: Sequence[baselines.Quotation]) -> list[ReviewItem]:
+def items_to_review(baseline: Baseline, text: Sequence[Paragraph], quotations: Sequence[Quotation]) -> list[ReviewItem]:
     """Return what needs a person. Without a baseline, only lost quotations can be found."""
-    items = [
-        ReviewItem(ReviewItemKind.LOST_QUOTATION, ((Sentence(lost.words),),), clauses=lost.clauses)
-        for lost in missing_from(text, quotations)
-    ]
+    lost_quotations = missing_from(text, quotations)
+    items = [ReviewItem(ReviewItemKind.LOST_QUOTATION, ((Sentence(lost.words),),), clauses=lost.clauses) for lost in lost_quotations]
     if not baseline:
         return items
     placed = list(baselines.place_paragraphs(text, quotations))
@@ -90,14 +89,12 @@ class _Difference:
     something that matters was removed and nothing was added.
     """
 
-    def __init__(self, baseline: baselines.Baseline, placed: Sequence[baselines.PlacedParagraph]) -> None:
+    def __init__(self, baseline: Baseline, placed: Sequence[baselines.PlacedParagraph]) -> None:
         self._placed = placed
         self._sentences = [(index, sentence) for index, paragraph in enumerate(placed) for sentence in paragraph.sentences]
         self._new_sentences: set[tuple[int, str]] = set()
         self._lost_rows: dict[int, int] = {}  # By the first paragraph that took their place.
-        self.marks = tuple(
-            baselines.SentenceHash(placed[index].role, baselines.sentence_digest(sentence)) for index, sentence in self._sentences
-        )
+        self.marks = tuple(SentenceHash(placed[index].role, baselines.sentence_digest(sentence)) for index, sentence in self._sentences)
         self.to_show: set[int] = set()
         self.removals: list[ReviewItem] = []
         # Order counts: a line that moves from one list to another changes its meaning.
@@ -105,19 +102,19 @@ class _Difference:
         matcher = SequenceMatcher(None, before, after, autojunk=len(after) > _EXACT_DIFF_MAX)
         for operation, old_start, old_end, start, end in matcher.get_opcodes():
             if operation != "equal":
-                removed = [mark for mark in baseline[old_start:old_end] if mark.role is not baselines.Role.OTHER]
+                removed = [mark for mark in baseline[old_start:old_end] if mark.role is not Role.OTHER]
                 self._record_edit(removed, start, end)
 
-    def _record_edit(self, removed: Sequence[baselines.SentenceHash], start: int, end: int) -> None:
+    def _record_edit(self, removed: Sequence[SentenceHash], start: int, end: int) -> None:
         """Record that the sentences from `start` to `end` are new, in place of the `removed` rows and sentences on support."""
         added = self._sentences[start:end]
         self._new_sentences.update(added)
-        to_show = [index for index, _ in added if self._placed[index].role is not baselines.Role.OTHER]
+        to_show = [index for index, _ in added if self._placed[index].role is not Role.OTHER]
         if removed and not to_show:
             # What took the place of a statement on support matters, whatever its words.
             to_show = [index for index, _ in added[: len(removed)]]
         self.to_show.update(to_show)
-        rows = sum(mark.role is baselines.Role.ROW for mark in removed)
+        rows = sum(mark.role is Role.ROW for mark in removed)
         if to_show:
             self._lost_rows[to_show[0]] = self._lost_rows.get(to_show[0], 0) + rows
         elif removed:
@@ -132,7 +129,7 @@ class _Difference:
         index, sentence = self._sentences[start - 1]
         return ReviewItem(kind, ((Sentence(sentence),),), self._placed[index].section, note=f"{removed_text} removed after this:")
 
-    def item_for_section(self, indexes: Sequence[int], quotations: Sequence[baselines.Quotation]) -> ReviewItem:
+    def item_for_section(self, indexes: Sequence[int], quotations: Sequence[Quotation]) -> ReviewItem:
         """Return the item for the changed paragraphs of one section, each after the line that introduces its list or table."""
         paragraphs: list[tuple[Sentence, ...]] = []
         already_shown: set[str] = set()

@@ -123,7 +123,6 @@ class MutantDetector:
         self._last_detector = 0
 
     def notices(self, mutant: Clause, matrices: tuple[Matrix, ...]) -> bool:
-        """Return whether any example detects this mutant."""
         tables = tables_read(mutant, matrices)
         for number in sorted(range(len(self._examples)), key=lambda number: abs(number - self._last_detector)):
             if self._examples[number].kind(mutant, tables) != self._examples[number].example.kind:

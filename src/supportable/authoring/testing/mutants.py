@@ -176,9 +176,8 @@ def _is_undetectable(changed: Row, row: Row, other_rows: Sequence[Row]) -> bool:
         return any(_is_predecessor(other, row) for other in other_rows)
     if (new.withdrawn or "") > (old.withdrawn or ""):
         # A row without an end is withdrawn a day later: on that day, the version that replaces it is already in force.
-        return old.until is None and any(
-            _are_versions_of_one_row(other, row) for other in other_rows if other.dates.published == old.withdrawn
-        )
+        successors = (other for other in other_rows if other.dates.published == old.withdrawn)
+        return old.until is None and any(_are_versions_of_one_row(other, row) for other in successors)
     if (new.until or "") > (old.until or NO_DATE):
         # It ends a day later: on that day, a row with `listed: false` already rules out the same.
         return any(_rules_out(other, changed) for other in other_rows)

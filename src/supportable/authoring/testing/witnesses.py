@@ -120,9 +120,8 @@ class WitnessQuery:
         self.matrices = {matrix.id: matrix for matrix in matrices}
         clauses = tuple(map(clause_of, self.conditions))
         tables = tuple(self.matrices.values())
-        self._run = compile_pack(
-            Pack(id="", issuer="", subject="", revision="", tiers=(), documents=(), clauses=clauses, matrices=tables)
-        ).run
+        pack = Pack(id="", issuer="", subject="", revision="", tiers=(), documents=(), clauses=clauses, matrices=tables)
+        self._run = compile_pack(pack).run
         self._domain = make_value_lookup([(clause, tables) for clause in clauses], Deployment("witness"))
         self._sizes = _sizes_of(self.conditions)
         self._table_results: dict[tuple[object, ...], Evaluation] = {}

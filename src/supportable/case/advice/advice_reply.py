@@ -124,7 +124,8 @@ def _ask_to_reconsider(ruling: Ruling, act: str, situation: Situation, component
         yield component.fill("Please assist us in working with {maker}, or tell us why that does not apply here.")
         return
     if act != REMOVAL_AS_CONDITION:
-        yield f"Please reconsider your {'referral' if demand_kind_of(act) == REFERRAL else 'request'}, or tell us why that does not apply here."
+        noun = "referral" if demand_kind_of(act) == REFERRAL else "request"
+        yield f"Please reconsider your {noun}, or tell us why that does not apply here."
         return
     # Support made the removal a condition for help. The mail admits that it may still request the removal later.
     yield component.fill("Please continue troubleshooting with {component} in place for now.")

@@ -129,7 +129,7 @@ def write_headline(ruling: Ruling, act: str, situation: Situation, *, asked: Moo
         case Allowed.DEPENDS if denial:
             text = f"{denial}: {vendor} need not {action}"
         case Allowed.YES:
-            text = _say_yes(ruling.deciding[0], vendor, act, situation)
+            text = _say_yes(ruling.deciding[0], vendor, act, action, situation)
         case Allowed.NO:
             text = _say_no(ruling, vendor, act, situation)
         case Allowed.DEPENDS if ruling.not_provided_for:
@@ -174,19 +174,17 @@ def _say_depends_on_rule(duty: DutyStatus, vendor: str, action: str) -> str:
     return f"It depends on what was found: {vendor} may {action} in the case below, and perhaps earlier"
 
 
-def _say_yes(permit: DutyStatus, vendor: str, act: str, situation: Situation) -> str:
+def _say_yes(permit: DutyStatus, vendor: str, act: str, action: str, situation: Situation) -> str:
     clause = permit.clause
     if is_disclaimer(clause):
         return f"Yes, but do not count on it: {_describe_rule(permit, situation).rstrip('.')}"
     if not is_permission(permit, act):
         purpose = " for a test" if demand_kind_of(act) == REMOVAL else ""
-        return f"Yes, as we read its documents: {vendor} may {act_words(act, situation.component_or_default)}{purpose}"
+        return f"Yes, as we read its documents: {vendor} may {action}{purpose}"
     if clause.life_cycle and situation.end_of_support:
-        return f"Yes, as we read its policy: {situation.end_of_support} So {vendor} may {act_words(act, situation.component_or_default)}"
+        return f"Yes, as we read its policy: {situation.end_of_support} So {vendor} may {action}"
     if situation.is_derived(clause):
-        return (
-            f"Yes, as we read its policy: {vendor} does not support this system, so it may {act_words(act, situation.component_or_default)}"
-        )
+        return f"Yes, as we read its policy: {vendor} does not support this system, so it may {action}"
     document = situation.sources[clause.id].document(clause.citation.document)
     basis = ""
     if clause.our_reading:

@@ -4,7 +4,7 @@
 Each public function here rewrites that reply for one kind of question:
 
 - `with_advice`: about a demand, as in "Can Microsoft make us remove LifeKeeper from Exchange 2019?"
-- `with_point_answer`: about one step (a "point") of the vendor's procedure, as in "Will Microsoft try to reproduce an Exchange issue on
+- `with_point_answer`: about one step of the vendor's procedure, as in "Will Microsoft try to reproduce an Exchange issue on
   LifeKeeper?"
 - `with_table_hint`: about a demand that was not wholly understood.
 """
@@ -83,9 +83,8 @@ def with_table_hint(reply: Reply, typed_text: str, question: PolicyQuery, packs:
     system = description.rstrip(".") if is_all_described else list_system_names(names)
     note = f"Find support's demand among what it may and may not do: `{case_command('advise', system or 'SYSTEM')}`"
     # A "Yes" or "No" about the system would pass for a ruling.
-    return reply._replace(
-        frame=reply.frame._replace(opening="", continues_opening=False, notes=(note, *reply.frame.notes), command_notes=(note,))
-    )
+    frame = reply.frame._replace(opening="", continues_opening=False, notes=(note, *reply.frame.notes), command_notes=(note,))
+    return reply._replace(frame=frame)
 
 
 def with_point_answer(reply: Reply, typed_text: str, point: ProcedureQuestion, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:

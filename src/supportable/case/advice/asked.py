@@ -1,7 +1,7 @@
 """Lets the reply of `supportable ask` begin with advice, if the question is about what a vendor's support may do.
 
-That is a demand ("Can Microsoft make us remove LifeKeeper from Exchange 2019?"), or one step of the vendor's procedure, a `ProcedureQuestion` ("Will
-Microsoft try to reproduce an Exchange issue on LifeKeeper?"). The reply to any other question stays as it is.
+That is a demand ("Can Microsoft make us remove LifeKeeper from Exchange 2019?"), or one step of the vendor's procedure ("Will Microsoft
+try to reproduce an Exchange issue on LifeKeeper?"). The reply to any other question stays as it is.
 """
 
 from __future__ import annotations

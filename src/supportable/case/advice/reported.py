@@ -68,9 +68,9 @@ def read_report(
     if for_table:
         reading = _keep_unread_of(description, reading)
         # "... with CrowdStrike and Veeam. Microsoft told us to uninstall Veeam." gives the table for Veeam.
-        component = component or component_meant(
-            find_components(remove_failed_reproduction(support_words)), reading, question, packs, issuer
-        )
+        if not component:
+            named_by_support = find_components(remove_failed_reproduction(support_words))
+            component = component_meant(named_by_support, reading, question, packs, issuer)
     elif not needs_reply and not component:
         # With neither a demand nor its product, the whole text may be a description after all.
         with suppress(UsageError):

@@ -21,16 +21,7 @@ from supportable.case.advice.advice_words import CitedRule, cited_rule, describe
 from supportable.case.advice.choices import NO_MAIL_DOUBTS, Choice, MailDoubts, describe_open_choices
 from supportable.case.advice.related import NEW_CASE
 from supportable.case.advice.support_process import Situation
-from supportable.case.duties.actions import (
-    ASSIST,
-    PROVIDER,
-    REFUSE_TO_ASSIST,
-    REPRODUCTION,
-    act_words,
-    demand_kind_of,
-    list_demands,
-    word_for,
-)
+from supportable.case.duties import actions
 from supportable.case.duties.objections import NOT_SHOWN, is_disclaimer, is_implied
 from supportable.case.duties.rules import CaseState, DutyStatus, duty_statuses
 from supportable.case.duties.ruling import Allowed, Ruling, ruling_on
@@ -114,22 +105,23 @@ def make_table(
 
 def list_rows(situation: Situation, state: CaseState, acts: Sequence[str] = ()) -> list[DemandRuling]:
     """Return the ruling on some actions, by default each kind of demand, in one state of a case."""
+    component = situation.component_or_default
     rows: list[DemandRuling] = []
     for act in acts or _list_usual_acts(situation):
-        ruling = ruling_on(situation.duties, state, act, situation.component_or_default)
+        ruling = ruling_on(situation.duties, state, act, component)
         rules = tuple(dict.fromkeys(cited_rule(duty, situation) for duty in ruling.deciding))
         is_repeated = any(row.rules == rules and row.allowed is ruling.allowed for row in rows)
         text = _describe_by_record(ruling, situation) or _describe_ruling(ruling, act, situation, is_repeated=is_repeated)
-        moot = one_line(situation.component_or_default.fill(ruling.moot or ""))
-        rows.append(DemandRuling(word_for(PROVIDER, act, situation.component_or_default), act, ruling.allowed, one_line(text), rules, moot))
+        moot = one_line(component.fill(ruling.moot or ""))
+        rows.append(DemandRuling(actions.word_for(actions.PROVIDER, act, component), act, ruling.allowed, one_line(text), rules, moot))
     return rows
 
 
 def _list_usual_acts(situation: Situation) -> list[str]:
-    acts = list(list_demands(situation.component).values())
+    acts = list(actions.list_demands(situation.component).values())
     # Refusing to assist with the component's maker gets a row only if the vendor has a rule on such assistance.
-    if situation.component and _list_quoted_duties(situation, [ASSIST]):
-        acts.append(REFUSE_TO_ASSIST)
+    if situation.component and _list_quoted_duties(situation, [actions.ASSIST]):
+        acts.append(actions.REFUSE_TO_ASSIST)
     return acts
 
 
@@ -172,20 +164,21 @@ def _write_headline(situation: Situation, *, has_rules: bool) -> str:
 
 def _describe_by_record(ruling: Ruling, situation: Situation) -> str:
     """Return the text of a row that the record of a case decides, or "" for one that its rules describe."""
+    component = situation.component_or_default
     if any(objection.kind != NOT_SHOWN for objection in ruling.objections):
         return ""
     if ruling.is_fulfilled:
-        return situation.component_or_default.fill(f"Done: {ruling.moot}.")
+        return component.fill(f"Done: {ruling.moot}.")
     reasons = "; ".join(dict.fromkeys(objection.why for objection in ruling.objections))
     if ruling.allowed is Allowed.NO:
         return f"No: {reasons}."
     if ruling.moot:
         label = "Questionable" if ruling.is_questionable else "No longer needed"
-        return situation.component_or_default.fill(f"{label}: {ruling.moot}.")
+        return component.fill(f"{label}: {ruling.moot}.")
     if any(is_disclaimer(duty.clause) for duty in ruling.deciding):
         return f"Yes, but do not count on it: it {_describe_rule(ruling.deciding[0], situation)}."
     if ruling.allowed is Allowed.YES and not ruling.permits:
-        return f"Yes, as we read it: nothing in its procedure now forbids it to {act_words(ruling.act, situation.component_or_default)}."
+        return f"Yes, as we read it: nothing in its procedure now forbids it to {actions.act_words(ruling.act, component)}."
     if situation.is_case and len(ruling.deciding) == 1 and reasons:
         return f"Not yet: {reasons}."
     return ""
@@ -196,7 +189,7 @@ def _describe_ruling(ruling: Ruling, act: str, situation: Situation, *, is_repea
     if ruling.allowed is Allowed.UNKNOWN:
         return "No rule is known."
     if ruling.not_provided_for:
-        own_tests = _list_quoted_duties(situation, ["reproduce-issue"]) if demand_kind_of(act) == REPRODUCTION else []
+        own_tests = _list_quoted_duties(situation, ["reproduce-issue"]) if actions.demand_kind_of(act) == actions.REPRODUCTION else []
         return " ".join(("Its procedure does not ask that of you.", *(f"It {_describe_rule(duty, situation)}." for duty in own_tests)))
     first_rule = ruling.deciding[0]
     if first_rule.applies is not TRUE:
@@ -206,10 +199,10 @@ def _describe_ruling(ruling: Ruling, act: str, situation: Situation, *, is_repea
     if ruling.allowed is Allowed.YES:
         result = "Yes, as we read it" if _is_inferred(first_rule, act) else "Yes"
         if is_repeated:
-            return f"{result}: it may {act_words(act, situation.component_or_default)}."
+            return f"{result}: it may {actions.act_words(act, situation.component_or_default)}."
         return f"{result}: it {_describe_rule(first_rule, situation)}."
     if is_repeated:
-        return f"It depends: by the rule above, it may also {act_words(act, situation.component_or_default)}."
+        return f"It depends: by the rule above, it may also {actions.act_words(act, situation.component_or_default)}."
     return _describe_conditions(ruling, act, situation)
 
 
@@ -243,7 +236,7 @@ def _describe_rule(duty: DutyStatus, situation: Situation) -> str:
     if situation.is_derived(clause):
         return f"{duty_words(clause, duty.component)}, given the system's support status"
     says = one_line(duty.component.fill(clause.in_short or clause.says)).rstrip(".")
-    return says if clause.party == PROVIDER else f"says that the customer {says}"
+    return says if clause.party == actions.PROVIDER else f"says that the customer {says}"
 
 
 def _list_quoted_duties(situation: Situation, acts: Sequence[str]) -> list[DutyStatus]:
@@ -255,7 +248,7 @@ def _list_quoted_duties(situation: Situation, acts: Sequence[str]) -> list[DutyS
 def _describe_dealing(duty: DutyStatus, situation: Situation) -> str:
     if not duty.clause.in_short:
         return cited_rule(duty, situation).text
-    party = issuer_name(situation.issuer) if duty.clause.party == PROVIDER else "The customer"
+    party = issuer_name(situation.issuer) if duty.clause.party == actions.PROVIDER else "The customer"
     return one_line(f"{party} {duty.component.fill(duty.clause.in_short)}.")
 
 

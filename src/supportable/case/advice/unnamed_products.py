@@ -40,10 +40,8 @@ def settle_maker(reading: Reading, typed_product: Component | str, doubts: MailD
             if is_called(of_product(product).component, typed_name):
                 # `--component LifeKeeper`: the placeholder and its records go. `find_subject` adds the product if it is still missing.
                 other_records = tuple(record for record in deployment.unclear_inputs if record not in open_records)
-                settled_deployment = without_component(deployment, placeholder)._replace(unclear_inputs=other_records)
+                settled = without_component(deployment, placeholder)._replace(unclear_inputs=other_records)
                 if CLUSTER_SOFTWARE in product.fact:
-                    settled_deployment = with_answers(
-                        settled_deployment, {CLUSTER_SOFTWARE: product.name}
-                    )  # The product is the cluster software.
-                return reading._replace(deployment=settled_deployment), typed_product, doubts
+                    settled = with_answers(settled, {CLUSTER_SOFTWARE: product.name})
+                return reading._replace(deployment=settled), typed_product, doubts
     return reading, typed_product, doubts

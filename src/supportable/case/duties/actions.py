@@ -49,7 +49,6 @@ class Act(NamedTuple):
     words: str
     """Its description, in which `{component}` and `{maker}` stand for the third-party product and its vendor."""
     parties: tuple[str, ...]
-    """The parties that can take it."""
     burdens: bool = False
     """Whether it burdens the customer, and so needs a clause that allows it."""
     refuses: str = ""
@@ -60,8 +59,8 @@ class Act(NamedTuple):
     """Whether it concerns one component, and not the whole case."""
 
 
-def _component_act(words: str, party: str, *, burdens: bool = False, denies: str = "", within: tuple[str, ...] = ()) -> Act:
-    return Act(words, (party,), burdens, denies, within, of_component=True)
+def _component_act(words: str, party: str, *, burdens: bool = False, refuses: str = "", implied_by: tuple[str, ...] = ()) -> Act:
+    return Act(words, (party,), burdens, refuses, implied_by, of_component=True)
 
 
 _SUPPORTING_PARTIES = (PROVIDER, *VENDORS)
@@ -77,18 +76,18 @@ ACTS: dict[str, Act] = {
     ASSIST: _component_act("assist the customer in working with {maker}", PROVIDER),
     "act-as-primary-liaison": _component_act("act as the primary liaison between the customer and {maker}", PROVIDER),
     WORK_TOGETHER: _component_act("investigate the issue together with {maker}", PROVIDER),
-    "suggest-removal": _component_act("suggest removing {component}", PROVIDER, burdens=True, within=("request-removal",)),
+    "suggest-removal": _component_act("suggest removing {component}", PROVIDER, burdens=True, implied_by=("request-removal",)),
     "request-removal": Act("request removal of {component}", _SUPPORTING_PARTIES, burdens=True, of_component=True),
     "require-removal-for-help": _component_act("make removal of {component} a precondition for help", PROVIDER, burdens=True),
     "request-reproduction": _component_act(
-        "request that the issue be reproduced without {component}", PROVIDER, burdens=True, within=("require-reproduction",)
+        "request that the issue be reproduced without {component}", PROVIDER, burdens=True, implied_by=("require-reproduction",)
     ),
     "require-reproduction": _component_act("require that the issue be reproduced without {component}", PROVIDER, burdens=True),
     **_REFERRALS,
     "refer-to-support-provider": Act("refer the customer to the support provider of the application", VENDORS, burdens=True),
     "refuse-help": Act("refuse to help", _SUPPORTING_PARTIES, burdens=True, refuses=HELP),
     "end-help": Act("stop helping without a referral", _SUPPORTING_PARTIES, burdens=True, refuses=HELP, implied_by=("refuse-help",)),
-    REFUSE_TO_ASSIST: _component_act("refuse to assist with {maker}", PROVIDER, burdens=True, denies=ASSIST),
+    REFUSE_TO_ASSIST: _component_act("refuse to assist with {maker}", PROVIDER, burdens=True, refuses=ASSIST),
     REQUEST_UPDATE: Act("request an update of its own product", (PROVIDER,), burdens=True, implied_by=("refuse-help",)),
     "request-validation-run": Act("request a run of the validation tests", (PROVIDER,), burdens=True),
     "request-validation-report": Act("request the validation report", (PROVIDER,), burdens=True),
@@ -175,9 +174,8 @@ def list_demands(component: Component | None) -> dict[str, str]:
     if component is None:
         return {name: name for name in ("refuse-help", REQUEST_UPDATE)}
     removals = ("require-removal-for-help", "request-removal", "suggest-removal")
-    return {
-        name: act_for(name, component) for name in ("refuse-help", *removals, "refer-to-vendor", "request-reproduction", REQUEST_UPDATE)
-    }
+    names = ("refuse-help", *removals, "refer-to-vendor", "request-reproduction", REQUEST_UPDATE)
+    return {name: act_for(name, component) for name in names}
 
 
 def applies_to(act: str, component: Component) -> bool:

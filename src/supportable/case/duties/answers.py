@@ -53,12 +53,11 @@ class OverallAnswer(NamedTuple):
 
     @property
     def shown(self) -> str:
-        """Its key in `pages.status`."""
+        """Its key in `formatting.status`."""
         return shown_status(self)
 
     @property
     def label(self) -> str:
-        """Its status in words."""
         return LABELS[self.shown]
 
 

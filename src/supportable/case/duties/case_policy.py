@@ -38,8 +38,7 @@ from supportable.policy.folders.pack_files import pack_folders
 from supportable.policy.load import compiled_packs, load_compiled_pack
 from supportable.policy.pack_copies import copy_pack, load_copy
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.judge import Finding, Verdict
-from supportable.verdict.judge import judge as judge_deployment
+from supportable.verdict.judge import Finding, Verdict, judge
 
 _APPLIES_BY_CODE: tuple[Truth, ...] = (FALSE, UNKNOWN, TRUE, FALSE, UNKNOWN)
 """Whether a duty applies, by the outcome code of its finding."""
@@ -77,10 +76,8 @@ def select_policy(
     candidates = _list_candidates(judgement.verdicts, issuer)
     if not candidates:
         suffix = f" from {issuer_name(issuer)}" if issuer else ""
-        raise CaseError(
-            f"no document{suffix} covers `{deployment.name}`",
-            hint="a case needs a policy that applies; check the system to see which facts are missing",
-        )
+        hint = "a case needs a policy that applies; check the system to see which facts are missing"
+        raise CaseError(f"no document{suffix} covers `{deployment.name}`", hint=hint)
     # A document that only might apply is no reason to ask which vendor is meant.
     applying = tuple(verdict for verdict in judgement.verdicts if verdict.applies)
     # As in `check`, the operating system of one node stands for the others.
@@ -191,12 +188,12 @@ def duties_of(
     deployment = with_active_contracts(deployment, policy.as_of)
     makers_packs = tuple(compiled for compiled in policy.others if compiled.pack.issuer == component.issuer)
     findings = _list_duty_findings(verdict)
-    for makers_verdict in judge_deployment(deployment, makers_packs):
+    for makers_verdict in judge(deployment, makers_packs):
         findings += [finding for finding in _list_duty_findings(makers_verdict) if finding.clause.party == component.party]
 
     # Whether each rule applies, by its id: once the component is removed, and by the answer's assumptions about unknown facts.
     after_removal: dict[str, Truth] = {}
-    for verdict_after_removal in judge_deployment(without_component(deployment, component), (*policy.compiled, *makers_packs)):
+    for verdict_after_removal in judge(without_component(deployment, component), (*policy.compiled, *makers_packs)):
         after_removal |= {finding.clause.id: _APPLIES_BY_CODE[finding.code] for finding in verdict_after_removal.findings}
     assumed = {name: truth_of(applies) for name, applies in (answer or {}).get("duties_assumed", {}).items()}
     is_third_party = any(component.has_id(present.id) for present in components_of(deployment, policy.issuer))

@@ -141,9 +141,8 @@ def find_component(components: Sequence[Component], text: str) -> Component | No
         beginning = f"{text.casefold()} "
         matches = [component for component in components if component.product.casefold().startswith(beginning)]
     if len(matches) > 1:
-        raise UsageError(
-            f"`{text}` matches several components", hint=f"specify one of them: {', '.join(component.id for component in matches)}"
-        )
+        ids = ", ".join(component.id for component in matches)
+        raise UsageError(f"`{text}` matches several components", hint=f"specify one of them: {ids}")
     return matches[0] if matches else None
 
 

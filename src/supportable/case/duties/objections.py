@@ -186,9 +186,8 @@ def _object_to_missing_step(procedure: Sequence[DutyStatus], act: str, component
     if actions.ACTS[act].refuses:
         return []  # What is no longer promised may be refused.
     promise = next((duty for duty in procedure if duty.clause.act == actions.HELP), procedure[0])
-    return [
-        _objection_by_duty(NOT_PROVIDED, promise, act, f"no rule allows {_describe_party(promise)} to {actions.act_words(act, component)}")
-    ]
+    why = f"no rule allows {_describe_party(promise)} to {actions.act_words(act, component)}"
+    return [_objection_by_duty(NOT_PROVIDED, promise, act, why)]
 
 
 def _why_not_in_effect(duty: DutyStatus) -> str:

@@ -56,9 +56,7 @@ class CaseState(NamedTuple):
     removal_stage: str = "none"
     """The removal of the component: none, suggested, requested, declined or done."""
     has_other_vendor: bool = False
-    """Whether another vendor is involved."""
     has_asked_for_information: bool = False
-    """Whether the customer has asked for troubleshooting information."""
     changed: bool = False
     """Whether a major component of the cluster was changed or updated."""
     done: frozenset[tuple[str, str]] = frozenset()
@@ -72,7 +70,6 @@ class CaseState(NamedTuple):
 
     @property
     def is_referred(self) -> bool:
-        """Whether the customer was referred to another vendor."""
         return any(refers_to_vendor(act) for _, act in self.done)
 
     @property
@@ -157,7 +154,6 @@ FALSE_CONDITION_WORDS = {
     "appears-without-component": "the issue was not seen without {component}",
     "gone-without-component": "no test has shown that the issue goes away without {component}",
 }
-"""What the record shows where a condition is false."""
 
 _REMOVAL_STAGE_BY_ACT = {
     "decline-removal": "declined",

@@ -28,9 +28,8 @@ class DeclineLetter(ReplyDraft):
         yield self.opening_paragraph()
         declined = self.find_action(CUSTOMER, "decline-removal")
         reason = self.quoted(declined.body["text"]) if declined else ""
-        yield paragraph(
-            f"We have decided to keep {self.component.name} in place{reason}.", "If a less drastic step remains, please tell us."
-        )
+        decision = f"We have decided to keep {self.component.name} in place{reason}."
+        yield paragraph(decision, "If a less drastic step remains, please tell us.")
         yield from self.citation()
         may_refer = self.rule is not None and demand_kind_of(self.rule.clause.act) == REFERRAL
         condition = "If you refer us" if may_refer else "If you cannot continue"

@@ -62,10 +62,8 @@ class Draft(ABC):
         self.opened = "" if began_with_demand else day_of(opened_at)
         """The day on which the issue was reported. It is "" for a case that began with support's demand, because that day is unknown."""
         self.ticket = self.shorten_name(case.ledger.about.ticket)
-        self.component = due.component._replace(
-            product=self.shorten_name(due.component.product), maker=self.shorten_name(due.component.maker)
-        )
-        """The component, with shortened names."""
+        product, maker = self.shorten_name(due.component.product), self.shorten_name(due.component.maker)
+        self.component = due.component._replace(product=product, maker=maker)
         refers_elsewhere = demand_kind_of(due.act) == REFERRAL and due.act != due.component.referral
         referral_target = self.shorten_name(f"the {due.act.removeprefix('refer-to-').replace('-', ' ')}")
         self.component_in_act = self.component._replace(maker=referral_target) if refers_elsewhere else self.component
@@ -104,7 +102,7 @@ class Draft(ABC):
         """Yield the paragraphs between the greeting and the source."""
 
     def shorten_name(self, text: str) -> str:
-        """Shorten a name. Return "" if it was erased from the log."""
+        """Return "" for a name that was erased from the log."""
         return "" if text == REMOVED_TEXT else first_words(text, self.limits.name)
 
     def quoted(self, text: str, before: str = ": ", after: str = "") -> str:
@@ -140,14 +138,12 @@ class Draft(ABC):
         return any(attempt.number == ledger.last_set_by.get("without") for attempt in ledger.attempts)
 
     def source(self) -> LetterSource | None:
-        """Return the document that the letter cites, if it cites one."""
         if self.rule is None or (pack := self.case.sources.get(self.rule.clause.id)) is None:
             return None
         document = pack.document(self.rule.clause.citation.document)
         quotation = cite_clause(self.rule.clause, pack).quote
-        return LetterSource(
-            first_words(document.title, self.limits.policy), address_of(document), first_words(quotation, 15), self.rule.replaced
-        )
+        title = first_words(document.title, self.limits.policy)
+        return LetterSource(title, address_of(document), first_words(quotation, 15), self.rule.replaced)
 
     def citation(self) -> Iterator[LetterPart]:
         """Yield the rule as a sentence with the vendor's own words, or marked as our reading."""
@@ -199,8 +195,5 @@ class ReplyDraft(Draft):
         assert event is not None
         action = what_support_did(self.due.act, self.component_in_act)
         when = "The same day" if day_of(event.when) == self.opened else f"On {day_of(event.when)}"
-        return paragraph(
-            self.opening_sentence("we"),
-            f"{when} you {action}{self.quoted(event.body['text'], ' (', ')')}.",
-            *self.describe_appearances().values(),
-        )
+        sentence = f"{when} you {action}{self.quoted(event.body['text'], ' (', ')')}."
+        return paragraph(self.opening_sentence("we"), sentence, *self.describe_appearances().values())

@@ -63,10 +63,8 @@ def _list_grounds(reply: ReplyDraft, ruling: Ruling) -> list[LetterPart]:
     if len(permits) < 2:
         return []
     cases = tuple(as_sentence(f"if {describe_conditions(permit.conditions, reply.component)}") for permit in permits)
-    return [
-        paragraph(f"As we read your policy, it allows such a {reply.noun} in these cases. Which applies?"),
-        LetterPart(cases, is_list=True),
-    ]
+    question = f"As we read your policy, it allows such a {reply.noun} in these cases. Which applies?"
+    return [paragraph(question), LetterPart(cases, is_list=True)]
 
 
 class _QuestionsLetter(ReplyDraft):
@@ -146,9 +144,8 @@ class _ObjectionLetter(ReplyDraft):
     def _state_request(self) -> str:
         wanted_help = "continue troubleshooting"
         if self.refused:
-            wanted_help = (
-                "resume troubleshooting" if self.refused == HELP else self.component_in_act.fill("assist us in working with {maker}")
-            )
+            assistance = self.component_in_act.fill("assist us in working with {maker}")
+            wanted_help = "resume troubleshooting" if self.refused == HELP else assistance
         if self.due.finding != AGAINST:
             return f"Please tell us the basis of your {self.noun} in writing, and whether you can {wanted_help}."
         withdrawal = "" if self.refused else f"withdraw the {self.noun} and "

@@ -48,10 +48,7 @@ class ComponentDuties(NamedTuple):
 
 
 class CaseFile(NamedTuple):
-    """Everything that reports need about a case. The verdict is recomputed from the latest evidence.
-
-    The duties and the ledger are those of one third-party component; `view_for` returns the view for another.
-    """
+    """Everything that reports need about a case. The verdict is recomputed from the latest evidence."""
 
     id: str
     log: tuple[Event, ...]
@@ -70,7 +67,6 @@ class CaseFile(NamedTuple):
     """The store that printed commands must name, or "" for the default one."""
 
     def command(self, verb: str, *arguments: str) -> str:
-        """Return a `supportable case` command for this case."""
         return case_command(verb, self.id, *arguments, store=self.store)
 
     def component_command(self, verb: str, *arguments: str) -> str:
@@ -242,7 +238,6 @@ class CaseFile(NamedTuple):
         return compliance.merge_problems(problems_by_view)
 
     def problems_of_last_entry(self, today: str) -> list[compliance.ComplianceProblem]:
-        """Return the compliance problems that the latest entry causes."""
         return [problem for problem in self.conduct(today) if problem.number == self.log[-1].number]
 
     def in_doubt(self) -> tuple[compliance.ActionInDoubt, ...]:

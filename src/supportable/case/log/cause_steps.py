@@ -114,9 +114,8 @@ def restore_if_ruled_out(ledger: Ledger, duties_now: Sequence[DutyStatus]) -> Pr
     if all(ledger.is_later("efforts", than=field) for field in ("attribution", "removal")):
         return None  # Troubleshooting has gone on without the component.
     continue_option = ProposedOption("if troubleshooting continues without it", propose_effort("").command)
-    return step._replace(
-        words=f"{step.words}, which was ruled out (our advice)", options=(ProposedOption("", step.command), continue_option)
-    )
+    options = (ProposedOption("", step.command), continue_option)
+    return step._replace(words=f"{step.words}, which was ruled out (our advice)", options=options)
 
 
 def make_allowed_request(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[DutyStatus]) -> Proposal | None:
@@ -150,10 +149,8 @@ def troubleshoot(ledger: Ledger, duties: Sequence[Duty], duties_now: Sequence[Du
         return engage_vendor(ledger)
     if ledger.came_back:
         resume = propose_effort("resume troubleshooting, and record the next step and its result")
-        was_declined = ledger.vendor_reply is not None and (ledger.vendor_reply.party, ledger.vendor_reply.answer) == (
-            ledger.component.party,
-            "rejected",
-        )
+        reply = ledger.vendor_reply
+        was_declined = reply is not None and (reply.party, reply.answer) == (ledger.component.party, "rejected")
         if was_declined and state.attribution != "unrelated":
             return offer_reply(resume, ledger.component, accepts=True)
         return resume

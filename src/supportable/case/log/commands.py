@@ -65,9 +65,8 @@ def make_opening_event(
     """Return the first event of a case. Raise `UsageError` if the issue is empty."""
     if not str(opening.get("title", "")).strip():
         raise UsageError("a case needs a description of the issue", hint='describe it in one sentence: `--issue "..."`')
-    require_one_of(
-        str(opening.get("related", "unknown")), RELATED_ANSWERS, "answer to whether the issue is related to the provider's product"
-    )
+    related = str(opening.get("related", "unknown"))
+    require_one_of(related, RELATED_ANSWERS, "answer to whether the issue is related to the provider's product")
     return chain_event((), case, at, "opened", redact_values({**opening, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
 
 
@@ -82,7 +81,7 @@ def make_event(
     command: command_types.CaseCommand,
     at: str,
     salt: str = "",
-    entry_details: command_types.EntryDetails = command_types.EntryDetails(),  # noqa: B008 - a value
+    entry_details: command_types.EntryDetails = _NO_DETAILS,
     component: Component = CLUSTER_SERVICE,
     store: str = "",
 ) -> Event:
@@ -119,11 +118,8 @@ def _check_open_or_closed(log: Sequence[Event], command: command_types.CaseComma
     """Refuse to reopen an open case, or to go on working on a closed one."""
     case, closing = log[0].case, closed_by(log)
     is_note = isinstance(command, command_types.RecordEntry) and command.what in ("note", "issue")
-    if (
-        closing is not None
-        and not is_note
-        and not isinstance(command, command_types.RetractEntry | command_types.ReopenCase | command_types.EraseTexts)
-    ):
+    is_amendment = isinstance(command, command_types.RetractEntry | command_types.ReopenCase | command_types.EraseTexts)
+    if closing is not None and not is_note and not is_amendment:
         reopen = case_command("reopen", case, "--why", "...", store=store)
         raise CaseError(
             f"case `{case}` was closed on {str(closing.body['when'])[:10]}",
@@ -229,9 +225,8 @@ def _reply_body(command: command_types.RecordReply) -> dict[str, Any]:
 
 def _check_correction(log: Sequence[Event], number: int) -> None:
     if number == 1:
-        raise CaseError(
-            "the opening event cannot be corrected", hint="use `case evidence` to add evidence, or `case record CASE related ...`"
-        )
+        hint = "use `case evidence` to add evidence, or `case record CASE related ...`"
+        raise CaseError("the opening event cannot be corrected", hint=hint)
     event = next((event for event in log if event.number == number), None)
     if event is None:
         raise UsageError(f"event {number} does not exist", hint=f"the last event is number {log[-1].number}")

@@ -42,9 +42,8 @@ class ContestedDemand(NamedTuple):
 def find_contested(log: Sequence[Event], ledger: Ledger, duties: Sequence[Duty], earlier: EarlierDuties = ()) -> list[ContestedDemand]:
     """Return the contested demands about the ledger's component, the latest first."""
     component = ledger.component
-    events_with_problems = {
-        problem.number for problem in find_compliance_problems(log, duties, today="", earlier_duties=earlier, component=component)
-    }
+    problems = find_compliance_problems(log, duties, today="", earlier_duties=earlier, component=component)
+    events_with_problems = {problem.number for problem in problems}
     contested = []
     has_worked_since = False
     for event in reversed(effective_events(log)):

@@ -1,6 +1,7 @@
 """The log of a support case: a chain of events with JSON bodies, in which each event holds the hash of the one before.
 
->>> opening = chain_event((), "mail-1", "2026-11-25T15:46:00Z", "opened", {"title": "Eva's mail stops"}, salt="s3", erasable_fields=["title"])
+>>> body = {"title": "Eva's mail stops"}
+>>> opening = chain_event((), "mail-1", "2026-11-25T15:46:00Z", "opened", body, salt="s3", erasable_fields=["title"])
 >>> hashed_body(opening)["title"], texts_of(opening), check_log([opening])
 ('[removed]', {'title': "Eva's mail stops"}, [])
 
@@ -49,7 +50,7 @@ class Event(NamedTuple):
     previous: str
     """The digest of the previous event, or "" for the first."""
     digest: str
-    """The hex SHA-256 of the `canonical` mapping of the fields above, with the body as returned by `hashed_body`."""
+    """The hex SHA-256 of the `canonical_json` of the fields above, with the body as returned by `hashed_body`."""
     salt: str = ""
     """The salt of the text hashes. Empty if the event has no erasable text, or it has been erased."""
     text_hashes: Mapping[str, str] = MappingProxyType({})
@@ -57,7 +58,6 @@ class Event(NamedTuple):
 
 
 TEXT_HASHES_KEY = "sealed"
-"""The key in a hashed body that holds the hashes of its erasable fields."""
 REMOVED_TEXT = "[removed]"
 ERASURE_KIND = "removed"
 """The kind of an erasure event. `emptied` in its body lists the events that lost their whole body."""
@@ -76,7 +76,7 @@ def canonical_json(value: object) -> bytes:
 
 
 def parse_strict_json(text: str | bytes) -> Any:
-    """Parse JSON strictly, rejecting duplicate keys, `NaN` and anything that `canonical` would reject."""
+    """Parse JSON strictly, rejecting duplicate keys, `NaN` and anything that `canonical_json` would reject."""
     try:
         return _copy_as_json(_STRICT_DECODER.decode(text if isinstance(text, str) else text.decode()), "value", MAX_DEPTH)
     except (ValueError, RecursionError) as error:
@@ -187,9 +187,8 @@ def check_log(
         else:
             faults.extend(f"was changed: its {name} does not match the recorded hash" for name in _modified_texts(event))
             if number > expected:
-                problems.append(
-                    ErrorDetail(f"{_name_events(expected, number - 1)} missing before event {number} of case `{event.case}`", place)
-                )
+                missing = _name_events(expected, number - 1)
+                problems.append(ErrorDetail(f"{missing} missing before event {number} of case `{event.case}`", place))
             faults.extend(_sequence_problems(event, expected, previous_digests, events[0].case))
         problems.extend(ErrorDetail(f"event {number} of case `{event.case}` {fault}", place) for fault in faults)
         expected, previous_digests = number + 1, {event.digest, computed}

@@ -178,5 +178,4 @@ class Ledger(NamedTuple):
     """Whether the component's vendor declined the customer's case, and the provider has done nothing since."""
 
     def is_later(self, field: str, *, than: str) -> bool:
-        """Whether one field of the state was recorded after another."""
         return self.last_set_by.get(field, 0) > self.last_set_by.get(than, 0)

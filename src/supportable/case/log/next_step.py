@@ -64,7 +64,6 @@ class NextStep(NamedTuple):
     asks_for_grounds: bool = False
 
     def plain(self) -> dict[str, Any]:
-        """Return the step as JSON values."""
         return {
             "party": self.party,
             "words": self.words,
@@ -213,7 +212,6 @@ def _object_to(contested: Sequence[ContestedDemand], component: Component) -> Pr
     if demand is None:
         return None
     action = act_words(demand.act, component)
-    # A refusal denies another action, such as the help. Other demands deny nothing.
     refused_act = refused_by(demand.act)
     if refused_act and not demand.is_forbidden:
         return None  # the other steps settle whether help is owed, or lead to the referral

@@ -1,6 +1,6 @@
 """Replays the log of a support case to find where the case stands: `ledger_of(log)` returns a `Ledger`.
 
-After the events "support requests the removal" and "the customer declines", for example, `ledger.state.removal` is "declined".
+After the events "support requests the removal" and "the customer declines", for example, `ledger.state.removal_stage` is "declined".
 Events are applied in the order in which things happened (`when`), not in the order in which they were written.
 
 A ledger is about one component: a third party's product that may cause the issue. The provider is the vendor whose support handles the
@@ -317,7 +317,6 @@ class LedgerBuilder:
             self._apply_test_without_component(appears=False)
 
     def ledger(self) -> Ledger:
-        """Return the ledger for the events so far."""
         requests = tuple(request._replace(met=self.arrivals.get(request.number, 0)) for request in self.requests.values())
         pending = tuple(self.effort_names[first] for first, outcome in self.efforts.items() if outcome == "pending")
         return Ledger(

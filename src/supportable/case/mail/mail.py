@@ -64,9 +64,8 @@ def _find_inline_forward(mail: Mail) -> Mail | None:
     if start is None:
         return None
     quoted = HeaderParser(policy=_ShortHeaders()).parsestr(mail.text[start.start() :])
-    return Mail(
-        _read_header(quoted, "from"), _read_header(quoted, "subject") or mail.subject, _read_sent_time(quoted), str(quoted.get_payload())
-    )
+    subject = _read_header(quoted, "subject") or mail.subject
+    return Mail(_read_header(quoted, "from"), subject, _read_sent_time(quoted), str(quoted.get_payload()))
 
 
 def _read_text_or_message(data: bytes, name: str) -> Mail:

@@ -149,9 +149,8 @@ def _is_waived(before: Sequence[str], after: Sequence[str]) -> bool:
     # Otherwise the verb must be the subject of a later "not required".
     from_negation = list(dropwhile(lambda word: not _negates(word), after))
     is_subject = all("filler" in categories_of(word) for word in before if word not in ("and", "but", "so"))
-    return (
-        is_subject and "required" in categories_in(from_negation[1:3]) and {"if", "that", "which"}.isdisjoint(after[: -len(from_negation)])
-    )
+    is_not_required = "required" in categories_in(from_negation[1:3])
+    return is_subject and is_not_required and {"if", "that", "which"}.isdisjoint(after[: -len(from_negation)])
 
 
 def _negates(word: str) -> bool:

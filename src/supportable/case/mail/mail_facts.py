@@ -79,7 +79,6 @@ class MailFacts(NamedTuple):
         return "" if demand_made(self.subject) in (*_DEMANDS_TO_DO_WITHOUT, Demand.REFER) else self.subject
 
     def plain(self) -> dict[str, Any]:
-        """Return the facts as JSON values."""
         return {
             "subject": self.subject,
             "sent": self.sent,

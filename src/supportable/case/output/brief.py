@@ -1,4 +1,4 @@
-"""The short text report of a support case, and its entry in a list of cases. `text` has the full report.
+"""The short text report of a support case, and its entry in a list of cases. `text.py` has the full report.
 
 The report has the answer (whether the deployment is supported), the findings on the cause, the duties (what each party must or may do
 now), and a line such as "next step for the customer: ...". The issuer is the vendor whose policy applies, and a component is a third
@@ -146,9 +146,8 @@ def now_lines(case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str
         # A duty is `replaced` if it comes from an older version of its document.
         later_count += sum(not duty.replaced for duty in (*party_duties.not_yet, *party_duties.unclear))
         current_duties = [duty for duty in party_duties.now if not duty.replaced]
-        notes_on_old_texts |= {
-            words.replaced_note(duty.clause, packs.get(duty.clause.id)): None for duty in party_duties.now if duty.replaced
-        }
+        old_clauses = [duty.clause for duty in party_duties.now if duty.replaced]
+        notes_on_old_texts |= {words.replaced_note(clause, packs.get(clause.id)): None for clause in old_clauses}
         if current_duties:
             yield ""
         # Of several duties with the same sentence, the last one that is the vendor's own words is shown.

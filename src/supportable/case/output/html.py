@@ -11,6 +11,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 
+from supportable.case import words
 from supportable.case.duties.actions import ACTS, act_words
 from supportable.case.duties.answers import overall_of, stack_of, vendor_line
 from supportable.case.duties.components import describe_component
@@ -31,26 +32,6 @@ from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
 from supportable.case.rehearsal.stage_map import draw
 from supportable.case.rehearsal.stages import GROUPS, TONES, diagram
 from supportable.case.stores.store import CaseRow
-from supportable.case.words import (
-    CONDITION_LABELS,
-    MODAL_VERBS,
-    REMOVED_COMPONENT_HINT,
-    TimeFormatter,
-    caveat,
-    describe_doubt,
-    describe_duty_end,
-    describe_event,
-    describe_goal,
-    in_time_order,
-    missing_facts_by_clause,
-    opening_command,
-    packs_by_clause,
-    parties_without_duties,
-    party_name,
-    status_rows,
-    the_party,
-    unmet_conditions,
-)
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.formatting import status
@@ -101,7 +82,7 @@ def group_problems(problems: Sequence[ComplianceProblem]) -> list[tuple[str, lis
 class Report:
     """The HTML reports, which `CaseReport` describes. `local` formats a time in the reader's time zone, and `width` is ignored."""
 
-    def __init__(self, width: int, local: TimeFormatter) -> None:
+    def __init__(self, width: int, local: words.TimeFormatter) -> None:
         del width
         self.local = local
 
@@ -121,28 +102,28 @@ class Report:
         filters: dict[str, Callable[..., Any]] = {
             "local": self.local,
             "happened": lambda event: self.local(str(event.body.get("when", event.at))),
-            "event_words": describe_event,
-            "party": lambda party, issuer="": party_name(party, issuer, component),
-            "the_party": lambda party, issuer="": the_party(party, issuer, component),
+            "event_words": words.describe_event,
+            "party": lambda party, issuer="": words.party_name(party, issuer, component),
+            "the_party": lambda party, issuer="": words.the_party(party, issuer, component),
             "issuer": issuer_name,
             "day": day_in_words,
             "act": lambda act, about=component: act_words(act, about),
             "is_plain": lambda clause: clause.act in ACTS,
             "described": describe_component,
-            "caveat": lambda clause: caveat(clause, packs.get(clause.id)),
-            "doubt_words": describe_doubt,
-            "modality": MODAL_VERBS.__getitem__,
+            "caveat": lambda clause: words.caveat(clause, packs.get(clause.id)),
+            "doubt_words": words.describe_doubt,
+            "modality": words.MODAL_VERBS.__getitem__,
             "quoted": quoted,
             "dated": describe_revision,
             "address": address_of,
-            "unmet_conditions": unmet_conditions,
-            "ended_by": describe_duty_end,
+            "unmet_conditions": words.unmet_conditions,
+            "ended_by": words.describe_duty_end,
             "together": compare_environments,
-            "come_to": status_rows,
+            "come_to": words.status_rows,
             "decided": describe_trial_result,
             "finding": describe_finding,
             "few_trials": remark_on_few_trials,
-            "goal": describe_goal,
+            "goal": words.describe_goal,
             "answer": describe_strict_level,
             "tone": tone_of,
             "overall": overall_of,
@@ -167,7 +148,7 @@ class Report:
             wide=True,
             where=where.strip("`"),
             rows=[_list_row(*row) for row in rows],
-            opening=opening_command(store),
+            opening=words.opening_command(store),
             today=today,
         )
 
@@ -176,7 +157,7 @@ class Report:
             "case/pages/show.html.jinja",
             "Support case",
             case,
-            events=in_time_order(case.log),
+            events=words.in_time_order(case.log),
             struck=retracted_events(case.log),
             removed=REMOVED_TEXT,
         )
@@ -189,7 +170,7 @@ class Report:
 
     def next_acts(self, case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
         shown_duties = [party_duties for party_duties in duties_by_party if party in ("", party_duties.party)]
-        silent_parties = parties_without_duties(case, duties_by_party, party)
+        silent_parties = words.parties_without_duties(case, duties_by_party, party)
         return self._case_page(
             "case/pages/next.html.jinja",
             "Required and allowed actions",
@@ -198,9 +179,9 @@ class Report:
             silent=silent_parties,
             places=DUTY_HEADINGS,
             wide=True,
-            missing=missing_facts_by_clause(case.verdict),
-            labels=CONDITION_LABELS,
-            removed=case.component.fill(REMOVED_COMPONENT_HINT),
+            missing=words.missing_facts_by_clause(case.verdict),
+            labels=words.CONDITION_LABELS,
+            removed=case.component.fill(words.REMOVED_COMPONENT_HINT),
         )
 
     def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
@@ -235,7 +216,7 @@ class Report:
         stage_diagram = diagram(report.rehearsal, stage=report.stage)
         return self._page(
             "case/pages/rehearsal.html.jinja",
-            packs_by_clause(report.verdict, *report.others),
+            words.packs_by_clause(report.verdict, *report.others),
             stage_diagram.component,
             title=f"{report.deployment.name}: possible outcomes of a support case",
             rehearsed=report,

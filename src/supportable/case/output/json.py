@@ -257,15 +257,13 @@ class Report:
         )
 
     def next_acts(self, case: CaseFile, duties_by_party: Sequence[PartyDuties], party: str = "", _full: bool = True) -> str:
-        parties = [
-            party_duties_to_json(party_duties, duty_to_json) for party_duties in duties_by_party if party in ("", party_duties.party)
-        ]
+        shown = [party_duties for party_duties in duties_by_party if party in ("", party_duties.party)]
+        parties = [party_duties_to_json(party_duties, duty_to_json) for party_duties in shown]
         return _to_json_text(case=case_to_json(case), next=parties if case.ledger.state.is_open else [])
 
     def conduct(self, case: CaseFile, problems: Sequence[ComplianceProblem], today: str) -> str:
-        return _to_json_text(
-            case=case_to_json(case), until=today, objections=list(map(problem_to_json, problems)), **doubts_to_json(case.in_doubt())
-        )
+        objections = list(map(problem_to_json, problems))
+        return _to_json_text(case=case_to_json(case), until=today, objections=objections, **doubts_to_json(case.in_doubt()))
 
     def rehearsal(self, report: RehearsalReport) -> str:
         rehearsal, contracts = report.rehearsal, find_contracts(report.deployment, report.verdict, report.as_of)
@@ -317,9 +315,8 @@ class Report:
         )
 
     def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, TrialDecision]], _statistics: bool = True) -> str:
-        return _to_json_text(
-            case=case_to_json(case), goal=case.ledger.goal.to_json(), environments=[decision_to_json(*result) for result in results]
-        )
+        environments = [decision_to_json(*result) for result in results]
+        return _to_json_text(case=case_to_json(case), goal=case.ledger.goal.to_json(), environments=environments)
 
     def plan(self, plan: TrialPlan) -> str:
         return _to_json_text(
@@ -351,9 +348,8 @@ class Report:
         )
 
     def run(self, lab: str, results: Sequence[tuple[Environment, TrialDecision]], folder: str, case: str, recorded: int) -> str:
-        return _to_json_text(
-            lab=lab, folder=folder, case=case or None, recorded=recorded, environments=[decision_to_json(*result) for result in results]
-        )
+        environments = [decision_to_json(*result) for result in results]
+        return _to_json_text(lab=lab, folder=folder, case=case or None, recorded=recorded, environments=environments)
 
     def attribution(self, case: CaseFile, differences: Sequence[Difference], step: SearchStep) -> str:
         tried = [{"as_in_the_subject": sorted(configuration), "outcome": decision.outcome} for configuration, decision in step.tried]

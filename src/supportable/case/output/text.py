@@ -239,10 +239,8 @@ class Report:
                 if number:
                     lines += wrap_lines(f"event {number}, {local(when)}: {words.describe_event(events[number])}", width, 0, 2)
                 else:
-                    party, act = (
-                        words.party_name(objection.party, issuer, objection.component),
-                        act_words(objection.act, objection.component),
-                    )
+                    party = words.party_name(objection.party, issuer, objection.component)
+                    act = act_words(objection.act, objection.component)
                     lines += wrap_lines(printable(f"{party}, to {act}:"), width, 0, 2)
             lines += _objection_lines(case, problem, width)
             previous_number = number

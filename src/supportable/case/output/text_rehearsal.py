@@ -91,9 +91,8 @@ def _contract_lines(report: RehearsalReport, packs: Mapping[str, Pack], width: i
     for vendor in contracts.vendors:
         yield from wrap_lines(f"{party_name(vendor.party)}: {vendor.words}", width, 2, 4)
     for finding in contracts.recommended:
-        yield from wrap_lines(
-            f"recommended: {finding.clause.says} ({FOLLOWED_BY_OUTCOME.get(finding.outcome, finding.outcome)})", width, 2, 4
-        )
+        followed = FOLLOWED_BY_OUTCOME.get(finding.outcome, finding.outcome)
+        yield from wrap_lines(f"recommended: {finding.clause.says} ({followed})", width, 2, 4)
         yield from quotation_lines(finding.clause, packs, width, 4)
     if not contracts.recommended:
         yield "  no rule recommends a support contract"

@@ -35,11 +35,8 @@ def _title(case: CaseFile, limit: int) -> str:
 def _description(case: CaseFile) -> str:
     """Return the status of a case and as many of its latest entries as fit."""
     step = case.next_step()
-    lines = [
-        case_headline(case),
-        describe_findings(case),
-        f"Next step ({party_name(step.party)}): {step.words}" if step is not None else "",
-    ]
+    next_step = f"Next step ({party_name(step.party)}): {step.words}" if step is not None else ""
+    lines = [case_headline(case), describe_findings(case), next_step]
     omitted = retracted_events(case.log) | {event.number for event in case.log if event.kind == "corrected"}
     entries = [f"- {event.body['when'][:10]}: {describe_event(event)}" for event in in_time_order(case.log) if event.number not in omitted]
     head = truncate("\n".join(line for line in lines if line), 4 * _ENTRY_MAX)

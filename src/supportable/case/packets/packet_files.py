@@ -216,9 +216,8 @@ def describe_packet(packet: Packet, output: str, form: str) -> str:
     if form == "json":
         parts = {"events": packet.events_left_out, "facts": left_out, "fields": dict(packet.left_out)}
         summary = {"packet": output, "recipient": packet.recipient, "left_out": parts, "names_replaced": dict(sorted(names.items()))}
-        return _to_json_text(
-            {"schema": "supportable/packet-summary/1", "case": packet.case.id, **summary, "to_fill": _list_fields_to_fill(packet)}
-        )
+        to_fill = _list_fields_to_fill(packet)
+        return _to_json_text({"schema": "supportable/packet-summary/1", "case": packet.case.id, **summary, "to_fill": to_fill})
     replaced_counts = ", ".join(counted(count, kind) for kind, count in sorted(names.items()))
     typed_names = ", ".join(shortened(packet.typed_names, _NAMES_SHOWN))
     lines = [

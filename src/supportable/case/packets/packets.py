@@ -172,7 +172,6 @@ def _choose_events(log: Sequence[Event], component: Component, recipient: str, s
 
 
 def _drop_other_components(event: Event, component: Component) -> Event:
-    """Return an event without the other components that its evidence lists."""
     if "third_party" not in event.body:
         return event
     body = {name: value for name, value in event.body.items() if name != "suspects"}

@@ -21,6 +21,7 @@ from typing import NamedTuple
 from supportable.case.log.events import Event
 from supportable.case.packets import redaction
 from supportable.case.packets.contacts import find_addresses
+from supportable.case.packets.redaction import ClausesWithTables, Pseudonym
 from supportable.case.packets.typed_names import find_names
 from supportable.evidence.names import parse_names
 from supportable.evidence.names.own_names import OwnName, names_in_paths
@@ -52,12 +53,8 @@ _PLACEHOLDER = re.compile(r"node \d+|\((?:node )?\d+\)")
 
 
 def assign_pseudonyms(
-    deployments: Sequence[Deployment],
-    texts: Iterable[str],
-    recipient: str,
-    rules: redaction.ClausesWithTables,
-    guessed_names: Iterable[OwnName] = (),
-) -> tuple[redaction.Pseudonym, ...]:
+    deployments: Sequence[Deployment], texts: Iterable[str], recipient: str, rules: ClausesWithTables, guessed_names: Iterable[OwnName] = ()
+) -> tuple[Pseudonym, ...]:
     """Assign pseudonyms to the names in deployments, to the domains and addresses in texts, and to `guessed_names`.
 
     Contracts with the recipient retain their names. So do values that a clause mentions, because the policy is public.
@@ -94,7 +91,7 @@ def assign_pseudonyms(
     return tuple(entry for entry in renamed if not _PLACEHOLDER.fullmatch(entry.name))
 
 
-def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: redaction.ClausesWithTables) -> dict[str, _FoundName]:
+def _names_in_facts(deployments: Sequence[Deployment], recipient: str, rules: ClausesWithTables) -> dict[str, _FoundName]:
     literals = redaction.literals_of(rules)
     public = {kind: literals.get(field, ()) for field, kind in redaction.NAME_KIND_BY_FIELD.items()}
     names: dict[str, _FoundName] = {}
@@ -171,7 +168,7 @@ def _machines_in(texts: Iterable[str], domains: Sequence[str]) -> Iterator[OwnNa
             yield "node", host
 
 
-def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[redaction.Pseudonym, ...]:
+def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[Pseudonym, ...]:
     """Number the things of each kind, skipping pseudonyms that collide with a real name."""
     taken = {name.text.casefold() for name in new_names}
     pseudonyms: dict[tuple[str, str], str] = {}
@@ -185,7 +182,7 @@ def _with_pseudonyms(new_names: list[_FoundName]) -> tuple[redaction.Pseudonym, 
         while f"{stem}-{numbers[stem]}" in taken:
             numbers[stem] += 1
         pseudonyms[name.kind, name.thing] = f"{stem}-{numbers[stem]}"
-    return tuple(redaction.Pseudonym(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in new_names)
+    return tuple(Pseudonym(name.kind, name.text, pseudonyms[name.kind, name.thing]) for name in new_names)
 
 
 def _names_in_deployment(deployment: Deployment, recipient: str) -> Iterator[_FoundName]:

@@ -33,7 +33,6 @@ ClausesWithTables = Sequence[tuple[Clause, tuple[Matrix, ...]]]
 """The clauses of a policy, each with the tables of its pack."""
 
 NAME_KIND_BY_FIELD = {"cluster.name": "cluster", "nodes.domain": "domain", "nodes.ad_site": "site"}
-"""Fields whose values are names, each with the kind of its pseudonyms."""
 TYPED_FIELDS = ("title", "text", "effort", "basis", "reason", "engineer")
 """The fields of an event that hold free text."""
 LEFT_OUT = "[left out]"
@@ -256,7 +255,6 @@ class Redaction:
         return self.keep_distinct(listing, name, self._pseudonym_by_name.get((listing.removesuffix("s"), key.casefold())))
 
     def source(self, source: Source) -> Source:
-        """Return a source with the names in its file and place replaced."""
         return Source(self.text(source.file), source.line, None if source.place is None else self.text(source.place))
 
     def fact(self, field: str, fact: Fact) -> Fact:

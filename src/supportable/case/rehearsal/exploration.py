@@ -4,7 +4,7 @@ The policy is a list of duties: rules (clauses) on what each party must or may d
 (the "provider") and other vendors act only as these allow. The customer may take any action, and efforts and trials may have any result.
 Under Microsoft's KB 810986, one path is: an effort fails, support suspects the cluster software, support requests its removal.
 
-States are `rules.CaseState` values, reached with the same functions that real cases use, so the results also hold for real cases.
+States are `CaseState` values, reached with the same functions that real cases use, so the results also hold for real cases.
 """
 
 from __future__ import annotations

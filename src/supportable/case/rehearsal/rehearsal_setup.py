@@ -27,8 +27,7 @@ from supportable.facts.third_party import components_of
 from supportable.policy.engine.clauses import VENDORS
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.judge import Verdict
-from supportable.verdict.judge import judge as judge_deployment
+from supportable.verdict.judge import Verdict, judge
 
 
 class RehearsalReport(NamedTuple):
@@ -65,7 +64,7 @@ def rehearse_evidence(
     duties = duties_of(verdict, deployment, policy._replace(others=()), answer, selected, question.as_of)
 
     other_packs = tuple(compiled_pack for compiled_pack in compiled if compiled_pack.pack.issuer != verdict.issuer)
-    others = judge_deployment(verdict.deployment, other_packs)
+    others = judge(verdict.deployment, other_packs)
     for other in others:
         its_packs = tuple(compiled_pack for compiled_pack in other_packs if compiled_pack.pack.issuer == other.issuer)
         other_duties = duties_of(other, verdict.deployment, CasePolicy(other.issuer, its_packs), answer=None, component=selected)
@@ -94,7 +93,7 @@ def rehearse_case(case: CaseFile) -> RehearsalReport:
         rehearsal=rehearse(case.duties, issuer_name(opening["issuer"])),
         as_of=opening["as_of"],
         known=opening["known"],
-        others=judge_deployment(case.verdict.deployment, case.policy.others),
+        others=judge(case.verdict.deployment, case.policy.others),
         answer=case.answer,
         other_components=tuple(component for component in case.components if component.id != case.component.id),
         stage=stage_of(case.ledger.state),
