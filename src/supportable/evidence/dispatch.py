@@ -1,7 +1,7 @@
 """Decides how one file is cut up for the readers, each of which knows one format.
 
 >>> result = read_file(Evidence("paste", '[root@db1 ~]# cat /etc/os-release\\nNAME="SLES"\\nVERSION_ID="15.6"\\nID="sles"\\n'))
->>> result.known, result.reason
+>>> result.reader_names, result.reason
 (('os-release',), None)
 
 A file is read in the first of these ways that fits:
@@ -253,7 +253,7 @@ def _explain_unknown_format(evidence: Evidence) -> str:
 
 
 def _is_better(retry: FileResult, first: FileResult) -> bool:
-    """Whether a retry finds more, or as much without a problem. It is never accepted if it finds one of the `WHOLE_FILE_READERS` formats."""
+    """Whether a retry finds more, or as much without a problem. It never counts if one of the `WHOLE_FILE_READERS` took it."""
 
     def score(result: FileResult) -> tuple[int, bool]:
         count = sum(len(entry.names) + 1 if type(entry) is NameList else 1 for entry in result.records)

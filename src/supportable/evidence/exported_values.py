@@ -78,7 +78,7 @@ def _write_unread(phrase: ParsedPhrase) -> Mapping[str, object]:
 
 
 def _write_doubt(doubt: UnclearInput, deployment: Deployment) -> Mapping[str, object]:
-    """Return the item of `unclear` for words with possible meanings (`might`), or for evidence that was missed."""
+    """Return the item of `unclear` for words with `possible_values`, or for evidence that was missed."""
     if doubt.possible_values:
         parts = {key: spell_values(values) for key, values in spell_doubt(doubt, deployment).items() if values}
         return {"words": doubt.typed or doubt.reason, **parts}

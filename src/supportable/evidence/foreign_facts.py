@@ -28,8 +28,8 @@ def without_foreign_facts(reading: Reading) -> Reading:
     for listing in filtered.listings:
         filtered = filtered.map_items(listing, partial(Item.filter_facts, is_kept=_advisor_knows_fact))
     filtered = filtered.with_phrases(dict.fromkeys(_list_phrases(stated)))
-    unsettled = [doubt for doubt in filtered.unclear_inputs if _advisor_knows_all(doubt.possible_values)]
-    filtered = filtered._replace(unattributed=_drop_foreign(filtered.unattributed), unclear_inputs=tuple(unsettled))
+    doubts = [doubt for doubt in filtered.unclear_inputs if _advisor_knows_all(doubt.possible_values)]
+    filtered = filtered._replace(unattributed=_drop_foreign(filtered.unattributed), unclear_inputs=tuple(doubts))
     asides = reading.asides._replace(non_member_servers=_drop_foreign(reading.asides.non_member_servers))
     return reading._replace(deployment=derive(filtered), asides=asides)
 

@@ -151,10 +151,8 @@ def _read_system(files: FileRecords, default_name: str) -> Reading:
     instances = tuple(Instance(name, _assemble_reading(part).deployment) for name, part in parts.items())
     if not instances:
         return reading
-    outsiders = list_outsiders(gathered, parts.values())
-    return reading._replace(
-        deployment=instances[0].deployment, instances=instances, asides=gathered.asides._replace(non_member_servers=outsiders)
-    )
+    extras = gathered.asides._replace(non_member_servers=list_outsiders(gathered, parts.values()))
+    return reading._replace(deployment=instances[0].deployment, instances=instances, asides=extras)
 
 
 def each_instance(reading: Reading) -> dict[str, Reading]:

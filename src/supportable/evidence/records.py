@@ -3,7 +3,7 @@
 A *record* is one small result from a reader, with the file and line that it is from. The common kinds are:
 
 - `Observation`: a field has a value. Its `item` is the node, or `THIS_MACHINE` if the file does not say which machine it is from.
-- `ConditionalObservation`: the same, but it counts only if other evidence fits, as with a package that is installed.
+- `ConditionalObservation`: a *hint*, which says the same but counts only if other evidence fits, as with a package that is installed.
 - `NameList`: the complete list of something, such as the nodes.
 - `NodeReport`: a folder or an archive was collected on one machine.
 - `UnclearInput`: the input speaks of a field, but leaves its value open.
@@ -60,7 +60,6 @@ class EvidenceRecords:
         return [entry for entry in self._entries if type(entry) in kinds]
 
     def has(self, *kinds: type[ReaderOutput]) -> bool:
-        """Return whether there is a record of any of these kinds."""
         return any(kind in self._by_kind for kind in kinds)
 
     def about(self, field: str, kind: type[_AboutField]) -> list[_AboutField]:
@@ -130,7 +129,6 @@ class EvidenceRecords:
     # Changed copies.
 
     def plus(self, added: Iterable[ReaderOutput]) -> EvidenceRecords:
-        """Return these records, followed by further ones."""
         added_entries = tuple(added)
         return EvidenceRecords(self._entries + added_entries) if added_entries else self
 

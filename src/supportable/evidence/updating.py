@@ -1,6 +1,6 @@
 """Updates a deployment (the facts about one system) with files that were read later.
 
-`update_deployment` lets new facts replace old ones. Two kinds of old facts must go although nothing replaces them, and are removed here first:
+`update_deployment` lets new facts replace old ones. Two kinds of old facts must go although nothing replaces them, and are removed first:
 
 - the operating system of a node that now shows one which no policy mentions;
 - the unnamed machine that a line such as `OS: RHEL 9` stood for, once a real node shows its operating system.

@@ -94,10 +94,10 @@ def assemble(name: str, observations: Iterable[_Entry]) -> Deployment:
     deployment = deployment_of(name, facts, listings, tuple(unattributed))
     deployment = deployment.with_accepted(list_accepted(entries)).with_unread_clauses(_list_names(entries, UNCLEAR))
     return deployment._replace(
-        parsed_phrases=(*_list_interpretations(entries), *_list_unknown_releases(entries, deployment)),
+        parsed_phrases=(*_list_phrases(entries), *_list_unknown_releases(entries, deployment)),
         programs=_list_programs(entries),
         collected=tuple(node_reports),
-        unclear_inputs=_gather_unsettled(entries, node_reports),
+        unclear_inputs=_gather_unclear_inputs(entries, node_reports),
     )
 
 
@@ -165,7 +165,7 @@ def _add_derived_facts(facts: dict[str, Fact], drafts: Mapping[str, _DraftListin
             change["changes.validated_by"] = validation
 
 
-def _list_interpretations(entries: Sequence[_Entry]) -> Iterable[ParsedPhrase]:
+def _list_phrases(entries: Sequence[_Entry]) -> Iterable[ParsedPhrase]:
     """Return each typed phrase once. A repeated one has the source of its first use, and the position of its last."""
     distinct = {(entry.typed, entry.meaning, entry.field): entry for entry in reversed(entries) if isinstance(entry, ParsedPhrase)}
     return reversed(distinct.values())
@@ -180,11 +180,11 @@ def _list_programs(entries: Sequence[_Entry]) -> tuple[Program, ...]:
     return tuple(by_content.values())
 
 
-def _gather_unsettled(entries: Sequence[_Entry], node_reports: Sequence[NodeReport]) -> tuple[UnclearInput, ...]:
-    """Return each unsettled record once, without secrets. Unrecognised values are left out, because they became unknown facts."""
+def _gather_unclear_inputs(entries: Sequence[_Entry], node_reports: Sequence[NodeReport]) -> tuple[UnclearInput, ...]:
+    """Return each unclear input once, without secrets. Unrecognised values are left out, because they became unknown facts."""
     records = [record for report in node_reports for record in report.unclear_inputs]
-    unsettled = [entry for entry in entries if type(entry) is UnclearInput]
-    records += [entry for entry in unsettled if not is_unknown_value(entry)]
+    unclear = [entry for entry in entries if type(entry) is UnclearInput]
+    records += [entry for entry in unclear if not is_unknown_value(entry)]
     redacted = (record._replace(reason=redact_with_accounts(record.reason), typed=redact_with_accounts(record.typed)) for record in records)
     return tuple(dict.fromkeys(redacted))
 
@@ -220,9 +220,7 @@ def _is_overridden(unrecognised: UnclearInput, deployment: Deployment) -> bool:
     return all(unrecognised.field in values for values in of_own_node or deployment.node_views())
 
 
-def _record_unrecognised(
-    nodes: Mapping[str, dict[str, Fact]], assigned: Iterable[Observation | UnclearInput], unattributed: Iterable[Observation | UnclearInput]
-) -> None:
+def _record_unrecognised(nodes: Mapping[str, dict[str, Fact]], assigned: Iterable[_Entry], unattributed: Iterable[_Entry]) -> None:
     """Record unrecognised values as unknown facts of existing nodes. A known value wins, so that users can override them."""
     for entry in assigned:
         if not isinstance(entry, UnclearInput):

@@ -13,7 +13,6 @@ LEVELS = {SERVICE_PACK: "SP", CUMULATIVE_UPDATE: "CU", ROLLUP: "RU"}
 VERSION, DIRECTORY_BUILD, NODE_BUILD = "workload.version", "workload.build", "nodes.workload_build"
 PREVIEW = "uses.preview-build"
 ORIGINAL_BUILD = "RTM"
-"""The name of the first released build."""
 
 BuildNumbers = tuple[int, ...]
 _NUMBERS = re.compile(r"[0-9]{1,6}(?:\.[0-9]{1,6}){2,3}")
@@ -133,9 +132,8 @@ class BuildLookup(NamedTuple):
     def gives_way(self, build: object, version: object) -> bool:
         """Return whether a node's build does not count, because the application's version is an older one of the same release."""
         numbers = build_numbers(version)
-        return (
-            self.field == NODE_BUILD and builds_by_release()[self.release].has(numbers) and numbers < build_numbers(build)[: len(numbers)]
-        )
+        is_same_release = self.field == NODE_BUILD and builds_by_release()[self.release].has(numbers)
+        return is_same_release and numbers < build_numbers(build)[: len(numbers)]
 
     def value(self, target: str, build: object) -> int | None:
         """Return the value of the field `target` for a build."""

@@ -46,7 +46,6 @@ class Vocabulary(NamedTuple):
 
     @property
     def definitions(self) -> tuple[Field, ...]:
-        """Its fields and topics."""
         return (*self.fields, *self.topics)
 
 

@@ -79,7 +79,6 @@ class Product(NamedTuple):
     libraries: tuple[str, ...] = ()
 
     def names_in(self, trace: NameKind) -> tuple[str, ...]:
-        """Return its names of one kind."""
         return {
             NameKind.PACKAGE: self.packages,
             NameKind.MODULE: self.modules,

@@ -139,7 +139,7 @@ PARITIES = ("even", "odd")
 class Row(NamedTuple):
     """A matrix row with one cell per column (`None` matches anything). `listed` is false for an excluded combination.
 
-    `over` means that the row listed its combination until its end date and now excludes it. An `imported` row has its dates from
+    A row that `has_expired` listed its combination until its end date and now excludes it. An `imported` row has its dates from
     `policy update --dates` or from a formula, and one that `follows_source` can get them from that command.
     """
 

@@ -20,11 +20,9 @@ class ValidityPeriod(NamedTuple):
         return (self.published is None or self.published <= known) and (self.withdrawn is None or known < self.withdrawn)
 
     def begun_by(self, as_of: str) -> bool:
-        """Whether it took effect on or before `as_of`."""
         return self.since is None or self.since <= as_of
 
     def over_by(self, as_of: str) -> bool:
-        """Whether it ended before `as_of`."""
         return self.until is not None and self.until < as_of
 
     def __repr__(self) -> str:

@@ -62,7 +62,6 @@ class Item(NamedTuple):
         return Item(self.name, facts, {field: value for field, value in self.values.items() if field not in fields})
 
     def filter_facts(self, is_kept: Callable[[str, Fact], bool]) -> "Item":
-        """Return the item with only the facts that pass a test."""
         return item_of(self.name, {field: fact for field, fact in self.facts.items() if is_kept(field, fact)})
 
 
@@ -224,9 +223,8 @@ class Deployment(NamedTuple):
 
     def without_unknown_words(self, is_explained: Callable[[str], bool]) -> "Deployment":
         """Return a copy without the unrecognised phrases that have no possible meaning and pass the test."""
-        return self.with_phrases(
-            tuple(phrase for phrase in self.parsed_phrases if phrase.values or phrase.meaning or not is_explained(phrase.typed))
-        )
+        kept = (phrase for phrase in self.parsed_phrases if phrase.values or phrase.meaning or not is_explained(phrase.typed))
+        return self.with_phrases(kept)
 
     def with_unread_clauses(self, clauses: Iterable[str]) -> "Deployment":
         """Return the deployment with exactly these unread clauses."""
@@ -282,10 +280,7 @@ _EMPTY_LISTING = Listing()
 
 
 def deployment_of(
-    name: str,
-    facts: Mapping[str, Fact],
-    listings: Mapping[str, Listing] | None = None,
-    unattributed: tuple[Observation, ...] = (),
+    name: str, facts: Mapping[str, Fact], listings: Mapping[str, Listing] | None = None, unattributed: tuple[Observation, ...] = ()
 ) -> Deployment:
     """Build a new deployment. To change one, use its methods, which keep all its parts."""
     return Deployment(name=name, facts=dict(facts), listings=listings or {}, unattributed=unattributed, values=values_of(facts))

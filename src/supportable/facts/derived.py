@@ -24,6 +24,7 @@ from supportable.facts.node_releases import NODES_AGREE, add_agreed_levels
 from supportable.facts.rolling_upgrades import follows_nodes, list_differing_layers, name_layers
 from supportable.facts.rule_index import RuleIndex
 from supportable.facts.shared_names import displaced_names
+from supportable.facts.topic_fields import Facts
 from supportable.facts.vocabulary import own_vocabularies, per_catalogue, ranked_table
 
 IS_LISTED = "it is among the third-party components"
@@ -50,7 +51,6 @@ class Quotient(NamedTuple):
 
     @staticmethod
     def of(dividend: object, divisor: object) -> int | None:
-        """Return the quotient of two values, or `None` if there is none."""
         if not isinstance(dividend, int) or not isinstance(divisor, int) or divisor == 0:
             return None
         return dividend // divisor
@@ -164,9 +164,7 @@ def _index_rules() -> RuleIndex[DerivationRule]:
     return RuleIndex([(rule, rule.when) for rule in derivation_rules()], _is_in_use)
 
 
-def add_derived_facts(
-    whole: topic_fields.Facts, nodes: Sequence[topic_fields.Facts], *, usual: bool = False, are_all_nodes: bool = False
-) -> bool:
+def add_derived_facts(whole: Facts, nodes: Sequence[Facts], *, usual: bool = False, are_all_nodes: bool = False) -> bool:
     """Add derived facts in place and return whether anything changed.
 
     `usual` also adds typical values, and takes the known nodes for all of them.
@@ -187,12 +185,11 @@ def add_derived_facts(
 
 def list_signs_of_layers() -> list[DerivationRule]:
     """Return the rules by which `cluster.rolling_upgrade: true` names what is upgraded although the nodes' versions are equal."""
-    return [
-        rule for rule in rules_by_field().get(ROLLING_UPGRADE, ()) if (ROLLING_UPGRADE, Is(ROLLING_UPGRADE, (IN_PROGRESS,))) in rule.when
-    ]
+    in_progress = (ROLLING_UPGRADE, Is(ROLLING_UPGRADE, (IN_PROGRESS,)))
+    return [rule for rule in rules_by_field().get(ROLLING_UPGRADE, ()) if in_progress in rule.when]
 
 
-def _list_upgraded_layers(whole: topic_fields.Facts, nodes: Sequence[topic_fields.Facts]) -> Iterator[object]:
+def _list_upgraded_layers(whole: Facts, nodes: Sequence[Facts]) -> Iterator[object]:
     """Yield what a rolling upgrade is changing: a layer is the operating system or the application."""
     yield from list_differing_layers(_known_values(whole), [_known_values(node) for node in nodes])
     for rule in list_signs_of_layers():
@@ -201,11 +198,11 @@ def _list_upgraded_layers(whole: topic_fields.Facts, nodes: Sequence[topic_field
             yield rule.value
 
 
-def _known_values(facts: topic_fields.Facts) -> dict[str, Value]:
+def _known_values(facts: Facts) -> dict[str, Value]:
     return {field: fact.value for field, fact in facts.items() if isinstance(fact, Known)}
 
 
-def _apply_rules(whole: topic_fields.Facts, nodes: Sequence[topic_fields.Facts], *, usual: bool) -> bool:
+def _apply_rules(whole: Facts, nodes: Sequence[Facts], *, usual: bool) -> bool:
     """Apply the rules by rank, in place, and again while new facts satisfy conditions. Return whether any fact was added."""
     index = _index_rules()
     # An owner of facts is the deployment (number 0) or a node. Each has a bit mask of the conditions that its facts satisfy.
@@ -237,7 +234,7 @@ def _apply_rules(whole: topic_fields.Facts, nodes: Sequence[topic_fields.Facts],
     return changed
 
 
-def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tuple[topic_fields.Facts, int]]) -> Fact | None:
+def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tuple[Facts, int]]) -> Fact | None:
     """Return the fact that a rule derives, if some owner satisfies each condition.
 
     `bits` has the bit of each condition. `owners` pairs facts with their mask, and begins with the deployment's.
@@ -274,14 +271,14 @@ def _derive_fact(rule: DerivationRule, bits: Sequence[int], owners: Sequence[tup
     return Absent(tuple(sources)) if isinstance(value, Absence) else Known(value, tuple(sources))
 
 
-def _find_oldest_build(field: str, bit: int, owners: Sequence[tuple[topic_fields.Facts, int]]) -> tuple[int, Value]:
+def _find_oldest_build(field: str, bit: int, owners: Sequence[tuple[Facts, int]]) -> tuple[int, Value]:
     """Return the oldest build that satisfies the condition with this bit, after the place of its owner."""
     builds = [(facts[field], place) for place, (facts, mask) in enumerate(owners) if mask & bit]
     _, place, build = min((build_numbers(fact.value), place, fact.value) for fact, place in builds if isinstance(fact, Known))
     return place, build
 
 
-def _derive_quotient(fields: Quotient, facts: topic_fields.Facts, why: str) -> Fact | None:
+def _derive_quotient(fields: Quotient, facts: Facts, why: str) -> Fact | None:
     dividend, divisor = facts[fields.dividend], facts[fields.divisor]
     if not isinstance(dividend, Known) or not isinstance(divisor, Known):
         return None
@@ -322,7 +319,7 @@ def follows_from_a_component(fact: Fact) -> bool:
     return all((source.place or "").startswith(IS_LISTED) for source in fact.sources)
 
 
-def _dispute_clashes(node: topic_fields.Facts) -> bool:
+def _dispute_clashes(node: Facts) -> bool:
     """Make both facts of each clash unknown, in place, as when a physical machine has a hypervisor. Return whether there was one."""
     changed = False
     for clash in CLASHES:

@@ -150,7 +150,7 @@ class UnclearInput(NamedTuple):
 
     fields: tuple[str, ...]
     reason: str
-    """A clause for the headline, which puts `words` before it."""
+    """A clause for the headline, which puts `typed` before it."""
     source: Source
     possible_values: tuple[tuple[str, Value | Absence], ...] = ()
     """What the input may mean, with the facts that this implies."""
@@ -286,7 +286,7 @@ class ArchiveLoss(NamedTuple):
 class NodeReport(NamedTuple):
     """A bundle or a support archive: all files in its folder were collected on `machine` (`THIS_MACHINE` if unnamed).
 
-    `file_hashes` holds the relative name and SHA-256 hash of each collected file, and `lacking` the missing items with their reasons.
+    `file_hashes` holds the relative name and SHA-256 hash of each collected file, and `missing_items` each name with its reason.
     """
 
     machine: str

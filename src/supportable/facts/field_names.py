@@ -4,15 +4,12 @@ NODES = "nodes"
 
 WORKLOAD_PRODUCT = "workload.product"
 WORKLOAD_RELEASE = "workload.release"
-"""The release of the application."""
 NODE_WORKLOAD_RELEASE = "nodes.workload_release"
-"""The release of the application on one node."""
 EDITION = "workload.edition"
 SERVES = "workload.serves"
 TOPOLOGY = "workload.topology"
 
 CLUSTER_SOFTWARE = "cluster.service"
-"""The cluster software."""
 
 ROLLING_UPGRADE = "cluster.rolling_upgrade"
 """What is being upgraded node by node. Its four values follow."""
@@ -23,7 +20,6 @@ IN_PROGRESS = "in-progress"
 """An upgrade that does not say what is upgraded. People write `true` or `yes` for it."""
 
 OS_PREFIX = "nodes.os."
-"""The prefix of the fields of the operating system."""
 OS_RELEASE = "nodes.os.release"
 OS_MINOR_RELEASE = "nodes.os.minor_release"
 SERVICE_PACK = "workload.service_pack"

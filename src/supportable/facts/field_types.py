@@ -151,6 +151,5 @@ class ListingKind(NamedTuple):
 
 
 THIRD_PARTY = "third_party"
-"""The listing of third-party software."""
 
 LISTING_NAMES = ("nodes", "contracts", "changes", "components", THIRD_PARTY)

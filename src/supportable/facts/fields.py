@@ -52,8 +52,6 @@ def collect_hint(name: str) -> str:
 
 
 class _Topics(Mapping[str, Field]):
-    """The topics of the active catalogue."""
-
     def __getitem__(self, name: str) -> Field:
         return active_scope().catalogue.topics[name]
 
@@ -124,7 +122,6 @@ LOOSE_VERSION = "version"
 """The `field` of a parsed phrase for a version or an update that fits no product beside it."""
 TOPIC_LIST = "uses"
 TOPIC_PREFIX = f"{TOPIC_LIST}."
-"""The prefix of every topic's field name."""
 
 TOPICS: Mapping[str, Field] = _Topics()
 FIELDS: Mapping[str, Field] = _Fields()

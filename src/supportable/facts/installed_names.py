@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from supportable.errors import nearest
 from supportable.facts import component_tables
+from supportable.facts.component_tables import Product, name_key, product_named
 from supportable.facts.fact import ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION_PRODUCT
 from supportable.facts.named_components import COMPONENT_PRODUCT, KIND, ResolvedComponent, of_kind, of_product, resolve_component
@@ -50,7 +51,7 @@ def installed_name(text: str, maker: str = "") -> InstalledName | None:
     leading = _AFTER_THE_NAME.sub("", text)
     mentions = component_tables.products_in(text[:_NAME_MAX])
     has_longer_name = any(start == 0 and end > len(leading) for start, end, _ in mentions)
-    product = component_tables.product_named(leading) or component_tables.product_by_trace(component_tables.NameKind.PACKAGE, leading)
+    product = product_named(leading) or component_tables.product_by_trace(component_tables.NameKind.PACKAGE, leading)
     if product and not has_longer_name:
         mentions = [(0, len(leading), product), *mentions]
     if not mentions:
@@ -58,7 +59,7 @@ def installed_name(text: str, maker: str = "") -> InstalledName | None:
     with_rules = [(start, end, product) for start, end, product in mentions if _has_own_rules(product)]
     start, end, product = (with_rules or mentions)[0]
     identified = of_product(product, maker)
-    if component_tables.name_key(text[start:end]) == component_tables.name_key(product.maker) != component_tables.name_key(product.name):
+    if name_key(text[start:end]) == name_key(product.maker) != name_key(product.name):
         # The maker's name does not say which of its products this is.
         return InstalledName(of_kind(identified.kind, text, product.maker))
     version = _VERSION.search(text, end)
@@ -71,11 +72,13 @@ def unknown_component(text: str, maker: str = "") -> ResolvedComponent:
     return of_kind(kind, " ".join(text.split()), " ".join(maker.split()))
 
 
-def find_misspelt_product(text: str) -> component_tables.Product | None:
+def find_misspelt_product(text: str) -> Product | None:
     """Return the product with rules of its own that a name may be a misspelling of.
 
-    >>> find_misspelt_product("SIOS DataKeper 8").name, find_misspelt_product("DRDB").name, find_misspelt_product("ZooKeeper"), find_misspelt_product("Tanum")
-    ('SIOS DataKeeper', 'DRBD', None, None)
+    >>> find_misspelt_product("SIOS DataKeper 8").name, find_misspelt_product("DRDB").name
+    ('SIOS DataKeeper', 'DRBD')
+    >>> find_misspelt_product("ZooKeeper"), find_misspelt_product("Tanum")
+    (None, None)
     """
     product_by_key = _index_products_with_rules()
     words = re.findall(r"[^\W\d_]+", text[:_NAME_MAX].casefold())
@@ -85,7 +88,7 @@ def find_misspelt_product(text: str) -> component_tables.Product | None:
         # It is spelt correctly, and belongs to the name of a tool for that product.
         return None
     for run in runs:
-        if component_tables.product_named(run):
+        if product_named(run):
             continue
         # A word with another first letter is more often another word than a mistake.
         alike = [key for key in product_by_key if key[0] == run[0]]
@@ -98,17 +101,17 @@ def find_misspelt_product(text: str) -> component_tables.Product | None:
     return None
 
 
-def _index_products_with_rules() -> dict[str, component_tables.Product]:
+def _index_products_with_rules() -> dict[str, Product]:
     """Return the products that have rules of their own, by the `name_key` of each name that stands for them."""
     by_key = {}
     for product in component_tables.products():
         if product.name and _has_own_rules(product):
             names = (product.id, product.name, *product.aliases)
-            by_key.update({component_tables.name_key(name): product for name in names if component_tables.product_named(name) is product})
+            by_key.update({name_key(name): product for name in names if product_named(name) is product})
     return by_key
 
 
-def _has_own_rules(product: component_tables.Product) -> bool:
+def _has_own_rules(product: Product) -> bool:
     """Return whether rules can tell a product from others of its kind."""
     # Being a replication product does not count. It only adds a condition to the answer, which is not worth taking every name with
     # "Zero" or "Carbon" for a misspelling of such a product.

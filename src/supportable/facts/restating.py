@@ -4,7 +4,8 @@ A system has four products: its application, operating system, hypervisor and cl
 such as a release, a version, an update or an edition. A release of the application brings its product, and a new owner takes the old
 details away:
 
->>> restated = restate({WORKLOAD_PRODUCT: "sql-server", WORKLOAD_RELEASE: "sql-server-2016", SERVICE_PACK: 3}, {WORKLOAD_RELEASE: "postgresql-16"})
+>>> old = {WORKLOAD_PRODUCT: "sql-server", WORKLOAD_RELEASE: "sql-server-2016", SERVICE_PACK: 3}
+>>> restated = restate(old, {WORKLOAD_RELEASE: "postgresql-16"})
 >>> restated.owner, SERVICE_PACK in restated.outdated
 ({'workload.product': 'postgresql'}, True)
 """
@@ -163,10 +164,8 @@ def drop_outdated_details(old: Deployment, new: Deployment) -> Deployment:
     kept = {field: fact for field, fact in old.facts.items() if field not in outdated}
     cleared = old.with_own_facts(kept).with_nodes(nodes).filter_facts(lambda field, fact: not is_derived(field, fact))
     # The release is named for the cluster, or else on the first node.
-    sources = (
-        new.fact(WORKLOAD_RELEASE) if WORKLOAD_RELEASE in new.values or not new.nodes else new.nodes[0].fact(NODE_WORKLOAD_RELEASE)
-    ).sources
-    return cleared.with_facts({field: Known(str(product), sources) for field, product in of_cluster.owner.items()})
+    release = new.fact(WORKLOAD_RELEASE) if WORKLOAD_RELEASE in new.values or not new.nodes else new.nodes[0].fact(NODE_WORKLOAD_RELEASE)
+    return cleared.with_facts({field: Known(str(product), release.sources) for field, product in of_cluster.owner.items()})
 
 
 def _list_owners(deployment: Deployment, values: StatedValues, node: Item | None = None) -> StatedValues:

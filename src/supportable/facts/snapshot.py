@@ -180,6 +180,5 @@ def _fact_from(plain: Mapping[str, Any]) -> Fact:
 
 def _listing_from(plain: Mapping[str, Any]) -> Listing:
     items = tuple(item_of(entry["name"], _facts_from(entry["facts"])) for entry in plain["items"])
-    return Listing(
-        items=items, complete=plain["complete"], reason=plain["reason"], sources=tuple(Source(*source) for source in plain["sources"])
-    )
+    sources = tuple(Source(*source) for source in plain["sources"])
+    return Listing(items=items, complete=plain["complete"], reason=plain["reason"], sources=sources)

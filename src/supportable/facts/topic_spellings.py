@@ -11,31 +11,32 @@ from collections.abc import Collection
 from supportable.facts import topic_fields
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Unknown
+from supportable.facts.topic_fields import FactOwners, TopicDefinition, TopicValue, topic_definitions
 
 
-def owners_of(deployment: Deployment) -> topic_fields.FactOwners:
+def owners_of(deployment: Deployment) -> FactOwners:
     """Return copies of the facts of a deployment and of its nodes."""
-    return topic_fields.FactOwners(dict(deployment.facts), [dict(node.facts) for node in deployment.nodes])
+    return FactOwners(dict(deployment.facts), [dict(node.facts) for node in deployment.nodes])
 
 
 def fields_showing(topic: str, deployment: Deployment) -> list[str]:
     """Return the fields from whose values it follows that a deployment uses a topic."""
     owners = owners_of(deployment)
-    cases = topic_fields.topic_definitions()[topic].cases if topic in topic_fields.topic_definitions() else ()
+    cases = topic_definitions()[topic].cases if topic in topic_definitions() else ()
     return [case[-1].field for case in cases if owners.have(case)]
 
 
 def fields_saying(topic: str, deployment: Deployment) -> list[str]:
     """Return the fields that have the value for which a topic stands."""
-    definition, owners = topic_fields.topic_definitions().get(topic, topic_fields.TopicDefinition(topic)), owners_of(deployment)
+    definition, owners = topic_definitions().get(topic, TopicDefinition(topic)), owners_of(deployment)
     return [setting.field for setting in definition.values_if_used if owners.meeting(setting.test)]
 
 
 def without_outdated(deployment: Deployment, *, newer: Collection[str], before: Deployment) -> Deployment:
     """Return a changed deployment without the topics that its `newer` fields replace, and the fields that its `newer` topics replace."""
     owners, earlier = owners_of(deployment), owners_of(before)
-    for topic in sorted(topic_fields.topic_definitions().keys() & deployment.facts.keys()):
-        definition = topic_fields.topic_definitions()[topic]
+    for topic in sorted(topic_definitions().keys() & deployment.facts.keys()):
+        definition = topic_definitions()[topic]
         if topic in newer:
             _drop_fields(definition, owners, newer)
         elif not definition.subjects.isdisjoint(newer) and _is_outdated(definition, owners, earlier, newer):
@@ -43,11 +44,11 @@ def without_outdated(deployment: Deployment, *, newer: Collection[str], before: 
     return deployment.with_own_facts(owners.whole).with_node_facts(owners.nodes)
 
 
-def _drop_fields(definition: topic_fields.TopicDefinition, owners: topic_fields.FactOwners, newer: Collection[str]) -> None:
+def _drop_fields(definition: TopicDefinition, owners: FactOwners, newer: Collection[str]) -> None:
     """Delete, from `owners`, the older facts that a newly stated topic contradicts, or that only copied its former value."""
     if isinstance(owners.whole[definition.topic], Unknown):
         return
-    copies = [setting.test for setting in definition.values_if_used if isinstance(setting.value, topic_fields.TopicValue)]
+    copies = [setting.test for setting in definition.values_if_used if isinstance(setting.value, TopicValue)]
     for test in (*topic_fields.contradictions(definition, owners), *copies):
         if test.field in newer:
             continue
@@ -60,9 +61,7 @@ def _drop_fields(definition: topic_fields.TopicDefinition, owners: topic_fields.
                 del facts[field]
 
 
-def _is_outdated(
-    definition: topic_fields.TopicDefinition, owners: topic_fields.FactOwners, before: topic_fields.FactOwners, newer: Collection[str]
-) -> bool:
+def _is_outdated(definition: TopicDefinition, owners: FactOwners, before: FactOwners, newer: Collection[str]) -> bool:
     """Return whether newer fields replace what was stated of a topic."""
     fact = owners.whole[definition.topic]
     if isinstance(fact, Unknown):
@@ -70,7 +69,7 @@ def _is_outdated(
     if not topic_fields.is_used(fact):
         return owners.show(definition)
     changed = [setting for setting in definition.values_if_used if setting.field in newer]
-    if any(isinstance(setting.value, topic_fields.TopicValue) for setting in changed):
+    if any(isinstance(setting.value, TopicValue) for setting in changed):
         return True
     if owners.show(definition):
         return False

@@ -54,10 +54,8 @@ def list_unread_values(deployment: Deployment) -> list[UnclearInput]:
     records = []
     for phrase in deployment.parsed_phrases:
         if phrase.field and phrase.is_unread:
-            record = UnclearInput(
-                (phrase.field,), "was not recognised", phrase.source, typed=phrase.typed, obstacle=UnclearReason.UNKNOWN_VALUE
-            )
-            records.append(record)
+            unknown = UnclearReason.UNKNOWN_VALUE
+            records.append(UnclearInput((phrase.field,), "was not recognised", phrase.source, typed=phrase.typed, obstacle=unknown))
     return records
 
 

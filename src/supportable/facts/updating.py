@@ -11,13 +11,7 @@ from collections.abc import Collection, Mapping
 
 from supportable.facts.deployment import Deployment, Listing, derive, item_of, values_of
 from supportable.facts.derived import is_derived, reasons_for
-from supportable.facts.fact import (
-    INFERRED,
-    Fact,
-    ParsedPhrase,
-    UnclearInput,
-    Unknown,
-)
+from supportable.facts.fact import INFERRED, Fact, ParsedPhrase, UnclearInput, Unknown
 from supportable.facts.field_names import NODE_VERSION_FIELDS, NODE_WORKLOAD_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_LIST, TOPICS
 from supportable.facts.health import forget_faults
@@ -116,7 +110,7 @@ def remaining_phrases(deployment: Deployment, restated: Collection[str]) -> tupl
 
 
 def remaining_doubts(deployment: Deployment, restated: Collection[str]) -> tuple[UnclearInput, ...]:
-    """Return the records of unsettled input, without those of words whose field has been stated again."""
+    """Return the unclear inputs, without the half-read words whose field has been stated again."""
     kept = []
     for record in deployment.unclear_inputs:
         is_of_half_read_words = bool(record.possible_values)

@@ -1,4 +1,4 @@
-"""Runs a command with a time limit, and passes its output on as it arrives: `run_process(guarded("rpm -qa"), ...)`.
+"""Runs a command with a time limit, and passes its output on as it arrives: `run_process(guarded_command("rpm -qa"), ...)`.
 
 A command never outlives the caller. It runs under a *guard*, a small shell script that ends the process group when its standard input
 closes, which happens however the caller exits. Background processes left by a command that exited normally are not killed.
@@ -19,7 +19,7 @@ from typing import NamedTuple, Protocol
 GRACE_S = 5
 """The seconds between SIGTERM and SIGKILL. A killed `rpm` leaves locks in its database, which make every later `rpm` and `yum` fail."""
 
-_CHUNK_BYTES = 65_536  # The bytes of one read.
+_CHUNK_BYTES = 65_536
 _PIPE_MAX = 1_048_576  # The most that a pipe is taken to hold.
 _WAIT_S = 0.05
 # The three lines of the guard:

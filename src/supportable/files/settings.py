@@ -14,7 +14,6 @@ from supportable.files.decoding import decode
 from supportable.files.parse_errors import describe_parse_error
 
 COLOR_MODES = ("auto", "always", "never")
-"""When colours are used."""
 WIDTHS = range(40, 201)
 _COMMAND_LINE_ONLY = ("as_of", "as-of", "known", "document", "documents", "pack", "packs", "issuer", "issuers", "require")
 

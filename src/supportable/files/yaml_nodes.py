@@ -7,7 +7,6 @@ from typing import NamedTuple, Union
 from supportable.errors import Place
 
 DEPTH_MAX = 40
-"""The maximum nesting depth."""
 TOO_MANY_LEVELS = f"nested too deeply (more than {DEPTH_MAX} levels)"
 
 
@@ -33,7 +32,6 @@ class YamlMapping(NamedTuple):
     place: Place
 
     def get(self, key: str) -> YamlNode | None:
-        """Return the value of `key`, or `None` if it is missing."""
         return next((value for name, value in self.pairs if name.text == key), None)
 
 

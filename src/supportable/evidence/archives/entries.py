@@ -84,7 +84,6 @@ class _Tar:
         self.position = 0
 
     def read(self, count: int) -> bytes:
-        """Read a header."""
         self._effort.step()
         data = self._file.read(count)
         self.position += len(data)

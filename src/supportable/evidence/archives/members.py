@@ -149,7 +149,6 @@ class Quota:
         self._is_count_exact = False
 
     def describe_skipped(self, name: str) -> UnopenedFile | None:
-        """Return a report of the skipped files, or `None` if there are none."""
         if not self._skipped:
             return None
         at_least = "" if self._is_count_exact else "at least "

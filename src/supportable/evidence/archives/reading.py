@@ -113,13 +113,8 @@ class ArchiveReading:
             return
         roles_expected = _list_expected_roles(records)
         gaps += [self._record_missing(item, contents, folder) for item in items_without_result if item.role in roles_expected]
-        report = NodeReport(
-            machine=host,
-            source=Source(f"{folder}/"),
-            host=host,
-            kind=self._archive.layout.kind,
-            gaps=tuple(dict.fromkeys(gaps)),
-        )
+        source = Source(f"{folder}/")
+        report = NodeReport(machine=host, source=source, host=host, kind=self._archive.layout.kind, gaps=tuple(dict.fromkeys(gaps)))
         for gap in gaps:
             if gap.problem is not FileProblem.MISSING:
                 report = with_lost_item(report, gap.name, f"{gap.name} is {gap.problem.value}")
@@ -183,7 +178,6 @@ def _best_results(item: LayoutItem, contents: MachineFiles) -> _Results:
         results: _Results = []
         for file in contents.at(path):
             result = _read_kept_file(file, item.role)
-            # `known` names the readers that recognised the file.
             if result.reader_names or file.problem:
                 results.append((file, result))
         if _has_facts(results) and all(result.reason is None for _, result in results):

@@ -39,7 +39,6 @@ class SearchBudget:
         self._packed_position = packed.tell
 
     def leave(self) -> None:
-        """End the packed file."""
         self._packed_position = None
 
     def step(self) -> None:
@@ -58,9 +57,8 @@ class SearchBudget:
         self._kept += count
         self._kept_files += 1
         if self._kept > self._kept_max or self._kept_files > members.FILES_MAX:
-            raise members.OverLimit(
-                f"it was not read completely: the limit of {members.size_text(self._kept_max)} or {members.FILES_MAX:,} files was reached"
-            )
+            size = members.size_text(self._kept_max)
+            raise members.OverLimit(f"it was not read completely: the limit of {size} or {members.FILES_MAX:,} files was reached")
 
     def guarded(self, chunks: Iterator[bytes]) -> Iterator[bytes]:
         """Pass on the chunks of one file or section; raise `TooLarge` if they come from too few packed bytes."""

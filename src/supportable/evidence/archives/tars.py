@@ -1,6 +1,6 @@
 """Reads all files of a tar archive: an uncompressed one in name order, a compressed one in archive order.
 
-Each file becomes a `LoadedFile` with its bytes, named such as `a.tar/etc/os-release`, or an `UnopenedFile` with the reason why it was not read.
+Each file becomes a `LoadedFile` with its bytes, named such as `a.tar/etc/os-release`, or an `UnopenedFile` with the reason.
 The `Quota` limits the files and bytes of the whole path that the user gave.
 
 `_UncompressedTar` and `_CompressedTar` have the same methods. They differ in what counts against the quota: for the first, only the
@@ -103,6 +103,9 @@ class _CompressedTar:
         self.go(self.position + count)
 
 
+_TarStream = _UncompressedTar | _CompressedTar
+
+
 class _Xz(io.RawIOBase):
     """Like `lzma.LZMAFile`, but with a memory limit."""
 
@@ -163,7 +166,7 @@ def decompressed(file: BinaryIO, kind: str) -> BinaryIO:
     return BZ2File(file) if kind == "bzip2" else io.BufferedReader(_Xz(file))  # type: ignore[return-value]
 
 
-def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: members.Quota) -> Iterator[members.LoadedFile | UnopenedFile]:
+def _members(stream: _TarStream, name: str, quota: members.Quota) -> Iterator[members.LoadedFile | UnopenedFile]:
     """Yield the members, and last the damage that ended the archive, if any. The members before the damage are still read."""
     to_read_later: list[Header] = []
     seen_names: set[str] = set()
@@ -195,9 +198,7 @@ def _members(stream: _UncompressedTar | _CompressedTar, name: str, quota: member
         yield UnopenedFile(name, fault)
 
 
-def _read_member(
-    stream: _UncompressedTar | _CompressedTar, header: Header, name: str, seen_names: set[str]
-) -> members.LoadedFile | UnopenedFile:
+def _read_member(stream: _TarStream, header: Header, name: str, seen_names: set[str]) -> members.LoadedFile | UnopenedFile:
     """Read the entry at the stream's position in the archive `name`, and add its name to `seen_names`."""
     member_name, reason = members.name_member(name, header.name, backslash_separates=False)
     if not reason and member_name in seen_names:
@@ -220,7 +221,7 @@ def _read_member(
     return UnopenedFile(member_name, reason) if reason else members.LoadedFile(member_name, data)
 
 
-def _read_data(stream: _UncompressedTar | _CompressedTar, header: Header) -> bytes:
+def _read_data(stream: _TarStream, header: Header) -> bytes:
     """Return an entry's bytes. Raise `FileRefused` as soon as they expand like a zip bomb."""
     end = header.start + header.size
     # Allow for the decompressor's read-ahead of one chunk, or the first bytes of a file would have an infinite ratio.
@@ -238,7 +239,7 @@ def _read_data(stream: _UncompressedTar | _CompressedTar, header: Header) -> byt
     return members.read_limited(read)
 
 
-def _check_end(stream: _UncompressedTar | _CompressedTar) -> None:
+def _check_end(stream: _TarStream) -> None:
     """Raise `ArchiveStopped` if anything but zeros follows the end marker."""
     while rest := stream.read(members.CHUNK_BYTES):
         if rest.strip(b"\0"):

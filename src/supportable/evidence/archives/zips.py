@@ -1,6 +1,6 @@
 """Reads all files of a zip archive in name order.
 
-Each file becomes a `LoadedFile` with its bytes, named such as `a.zip/etc/os-release`, or an `UnopenedFile` with the reason why it was not read.
+Each file becomes a `LoadedFile` with its bytes, named such as `a.zip/etc/os-release`, or an `UnopenedFile` with the reason.
 The `Quota` limits the files and bytes of the whole path that the user gave.
 
 Only stored and deflated members are read, because the standard library decompresses other methods without a memory limit. Backslashes in

@@ -66,15 +66,15 @@ def collect(
 
 def report(collection: Collection, form: str, width: int, is_root: bool) -> str:
     """Return the summary of a collection as text or JSON."""
-    from supportable.evidence.collectors import collection_report as reports
+    from supportable.evidence.collectors import collection_report
 
     if form == "json":
-        return reports.render_json(collection.manifest, collection.place)
-    return reports.render(collection.manifest, collection.place, collection.cluster, is_root, width)
+        return collection_report.render_json(collection.manifest, collection.place)
+    return collection_report.render(collection.manifest, collection.place, collection.cluster, is_root, width)
 
 
 def table(form: str, width: int) -> str:
     """Return the list of items to collect as text or JSON."""
-    from supportable.evidence.collectors import collection_report as reports
+    from supportable.evidence.collectors import collection_report
 
-    return reports.render_table_json(ITEMS) if form == "json" else reports.render_table(ITEMS, width)
+    return collection_report.render_table_json(ITEMS) if form == "json" else collection_report.render_table(ITEMS, width)

@@ -219,5 +219,4 @@ class _Output:
 
     @property
     def text(self) -> str:
-        """The buffered output as redacted text."""
         return decode(redact_bytes(bytes(self.data), accounts=True)[0])

@@ -51,7 +51,7 @@ class ProgramLocation(NamedTuple):
 class RunCommand(NamedTuple):
     """A command whose output is saved as `commands/<file>`. It succeeds if it prints something and has an accepted exit code.
 
-    With a `home`, it runs once per folder that contains the program, falling back to PATH. `given` is its standard input.
+    With a `home`, it runs once per folder that contains the program, falling back to PATH.
     A command with `paths` runs only if one of them exists; a file may name several in one value, separated by semicolons.
     """
 

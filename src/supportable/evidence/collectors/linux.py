@@ -2,8 +2,7 @@
 
 Each `CollectorItem` gives its purpose, the properties of the system that are read from it, and the ways to collect it. These are tried in
 order; if none succeeds, the collector records why. `commands_for("cib.xml")` stands for the commands whose output is saved under that name,
-and `copies("pacemaker_cib")` for the files of that format. Both are declared in `readers/formats.py`; `supportable collect --list` shows
-all.
+and `copies("pacemaker_cib")` for the files of that format. `readers/formats.py` declares both; `supportable collect --list` shows all.
 
 Both Linux collectors come from `ITEMS`: `shell.py` writes it as a shell script.
 """
@@ -173,7 +172,8 @@ _MACHINE = (
         only_if="^Red Hat",
         keep=r"\[[^]]+\]|enabled *= *[A-Za-z0-9]+",
     ),
-    CollectorItem("kernel and architecture", ("nodes.os.kernel", "nodes.os.architecture"), commands_for("uname.txt"), manual_scripts=("linux",)),
+    CollectorItem("kernel and architecture", ("nodes.os.kernel", "nodes.os.architecture"), commands_for("uname.txt"),
+         manual_scripts=("linux",)),
     CollectorItem(
         # On a physical machine it prints `none` and exits with 1: systemd-detect-virt(1).
         "whether the machine is virtual, according to systemd",
@@ -211,8 +211,8 @@ _MACHINE = (
     ),
     CollectorItem("loaded kernel modules, for third-party software", ("nodes.third_party_kernel_module", "nodes.kernel_module_support"),
          copies("kernel_modules")),
-    CollectorItem("the kernel's taint flags, which include SUSE's support flag", ("nodes.kernel_module_support", "nodes.third_party_live_patch"),
-         (Copy("/proc/sys/kernel/tainted"),)),
+    CollectorItem("the kernel's taint flags, which include SUSE's support flag",
+         ("nodes.kernel_module_support", "nodes.third_party_live_patch"), (Copy("/proc/sys/kernel/tainted"),)),
 )  # fmt: skip
 
 ITEMS: tuple[CollectorItem, ...] = (*_PACEMAKER, *_COROSYNC, *_OTHER_CLUSTERS, *PRODUCTS, *_MACHINE)

@@ -18,7 +18,7 @@ from supportable.formatting.words import wrap_lines
 
 
 class Script(NamedTuple):
-    """A product's commands. On Linux, `parts` are labels in `Item.manual_scripts`; on Windows, they are names of items in `windows.ps1`."""
+    """A product's commands. On Linux, `parts` are labels in `CollectorItem.manual_scripts`; on Windows, items in `windows.ps1`."""
 
     title: str
     parts: tuple[str, ...]

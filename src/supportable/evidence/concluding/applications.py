@@ -84,9 +84,8 @@ def _line_of(entry: Observation) -> int:
 
 def _choose_main(servers: Sequence[_Server], records: EvidenceRecords, written_files: Collection[str]) -> _Server:
     """Return the server that a deployment file names, or else one that the cluster's resources run, or else the first by a fixed order."""
-    stated_products = {
-        find_product(entry.value) for entry in records.showing(WORKLOAD_PRODUCT, WORKLOAD_RELEASE) if entry.source.file in written_files
-    }
+    mentions = records.showing(WORKLOAD_PRODUCT, WORKLOAD_RELEASE)
+    stated_products = {find_product(entry.value) for entry in mentions if entry.source.file in written_files}
     resources = [hint for hint in records.about(WORKLOAD_PRODUCT, ConditionalObservation) if hint.rank == RUNS]
     running_products = {product for hint in resources for product in hint.applications}
     design = {entry.field: entry.value for entry in records.of(Observation) if entry.field in DESIGN_FIELDS}

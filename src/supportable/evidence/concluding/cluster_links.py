@@ -1,8 +1,8 @@
 """Concludes facts about a cluster's network from the interfaces that carry its links.
 
 One output gives each node's addresses on the cluster's links (`LinkAddresses`), and another the addresses of a machine's interfaces
-(`NetworkInterface`). If a link's address is on an interface with a DHCP lease, `nodes.address_by_dhcp` is true, except in a cloud. A bond or a
-lease on any other interface says nothing about the cluster.
+(`NetworkInterface`). If a link's address is on an interface with a DHCP lease, `nodes.address_by_dhcp` is true, except in a cloud.
+A bond or a lease on any other interface says nothing about the cluster.
 """
 
 from __future__ import annotations

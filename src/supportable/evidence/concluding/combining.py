@@ -1,10 +1,10 @@
 """Combines the records of all files of one system into the observations from which its facts are made.
 
-A *record* is any result from a reader. An *observation* is one that says "this field has this value". A *hint* is a value that counts
-only if other evidence fits: an installed package names the cluster's application only if the cluster runs no other. The steps are:
+A *record* is any result from a reader. An *observation* is one that says "this field has this value". A *hint* (`ConditionalObservation`)
+counts only if other evidence fits: an installed package is the application only if the cluster runs no other. The steps are:
 
 1. Of several *reports* (bundles or archives) of one node, the newest counts.
-2. Servers that do not belong to the cluster go to the *asides*, which an answer may mention but no rule reads.
+2. Servers that do not belong to the cluster go to the `EvidenceExtras`, which an answer may mention but no rule reads.
 3. Hints become observations, or are dropped.
 4. *Labelled lines*, such as `OS: RHEL 9` in a ticket, fill the gaps that remain.
 
@@ -66,10 +66,10 @@ def combine_findings(files: FileRecords, default_name: str) -> CombinedEvidence:
     """Resolve what only all files together decide. `default_name` is the name to use if no deployment file sets one."""
     all_records = files.findings
     records, files_set_aside = _select_among_reports(all_records, files)
-    asides = EvidenceExtras(remarks=tuple(files.remarks), keys=files.keys)
+    extras = EvidenceExtras(remarks=tuple(files.remarks), keys=files.keys)
     read, unread = files.read, files.unread
     if has_output(files):
-        concluded, asides = _conclude_from_outputs(records, asides, list_written(read))
+        concluded, extras = _conclude_from_outputs(records, extras, list_written(read))
         read, unread = _count_explained_as_read(files, before=records, after=concluded)
         inferred = records.where(lambda entry: entry.source is INFERRED)
         records = concluded
@@ -87,7 +87,7 @@ def combine_findings(files: FileRecords, default_name: str) -> CombinedEvidence:
     partly_read = [doubt for doubt in records.of(UnclearInput) if not is_unknown_value(doubt)]
     observations = tuple(records.to_assemble())
     # A file that was set aside had facts too.
-    files_with_facts = files_set_aside | EvidenceRecords((*observations, *waivers, *asides.non_member_servers)).files()
+    files_with_facts = files_set_aside | EvidenceRecords((*observations, *waivers, *extras.non_member_servers)).files()
     silent = tuple(file for file, _ in read if file not in files_with_facts)
     names_in_files = [own_name for file in sorted(files.names) for own_name in files.names[file]]
     return CombinedEvidence(
@@ -99,7 +99,7 @@ def combine_findings(files: FileRecords, default_name: str) -> CombinedEvidence:
         silent=silent,
         unrecognised=unrecognised,
         unsettled=(*files.unopened, *partly_read),
-        asides=asides,
+        asides=extras,
         is_named=bool(files.name),
         unplaced=tuple(files.unplaced),
         names=(*names_in_files, *_list_machines(all_records)),
@@ -118,9 +118,9 @@ def _select_among_reports(records: EvidenceRecords, files: FileRecords) -> tuple
 
 
 def _conclude_from_outputs(
-    records: EvidenceRecords, asides: EvidenceExtras, written_files: set[str]
+    records: EvidenceRecords, extras: EvidenceExtras, written_files: set[str]
 ) -> tuple[EvidenceRecords, EvidenceExtras]:
-    """Move the instances and machines outside the cluster to the asides, then add what comparisons, hints and labelled lines show."""
+    """Move the instances and machines outside the cluster to the extras, then add what comparisons, hints and labelled lines show."""
     # Imported lazily for fast startup: a deployment file needs none of it.
     from supportable.evidence.concluding.applications import with_one_application
     from supportable.evidence.concluding.comparisons import compare_servers
@@ -136,11 +136,10 @@ def _conclude_from_outputs(
     records = with_one_application(records, written_files)
     records = choose_server_versions(records, written_files)
     records = records.plus(compare_servers(records, outsiders))
-    resolved, remarks = _resolve_hints_and_lines(
-        records.without(records.about(INSTALLED_PROGRAM, ConditionalObservation)), list(asides.remarks)
-    )
+    without_programs = records.without(records.about(INSTALLED_PROGRAM, ConditionalObservation))
+    resolved, remarks = _resolve_hints_and_lines(without_programs, list(extras.remarks))
     resolved = resolved.plus(list_installed_programs(records, resolved, written_files))
-    return resolved, asides._replace(remarks=tuple(remarks), non_member_servers=(*outsiders, *unclustered, *unlisted))
+    return resolved, extras._replace(remarks=tuple(remarks), non_member_servers=(*outsiders, *unclustered, *unlisted))
 
 
 def _count_explained_as_read(

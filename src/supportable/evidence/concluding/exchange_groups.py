@@ -1,6 +1,6 @@
 """Chooses among Exchange's database availability groups (DAGs), which its commands list for a whole organisation.
 
-A reader cannot know which group the user asks about, so it wraps each of its records in an `ExchangeGroupRecord` with the group's name and members.
+A reader cannot know which group the user asks about, so it wraps each record in an `ExchangeGroupRecord` with its group and members.
 If DAG1 has EX01 and EX02, and other evidence is from EX01, then DAG1's records are unwrapped and those of other groups are dropped.
 Servers are compared by *key*: the name in lower case, without its domain.
 """

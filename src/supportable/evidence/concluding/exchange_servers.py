@@ -6,8 +6,8 @@ Exchange's commands list a whole organisation, with all its servers and database
 - *asked for* if a command named it alone;
 - *meant* if the answer is to be about it.
 
-An observation such as a release does not name its server. The reader adds a *mark* for that: a `ConditionalObservation` with the same source, whose value is
-the server's name.
+An observation such as a release does not name its server. The reader adds a *mark* for that: a hint (`ConditionalObservation`) with the
+same source, whose value is the server's name.
 """
 
 from __future__ import annotations

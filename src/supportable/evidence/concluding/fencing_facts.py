@@ -2,7 +2,7 @@
 
 Readers only record the fence devices in an output (`FencingEvidence`) and the replies of `stonith_admin --list` (`UsableFenceDevices`).
 Whether a device works may depend on SBD, which fences by a shared disk or a watchdog and is set up in other files. So the decision is made
-here, after all files are read, with `evidence/fencing/decide.py`. `CAN_BE_FENCED` has a member's result, and `FENCING_OBSTACLE` says why not.
+here, after all files are read, with `evidence/fencing/decide.py`. `CAN_BE_FENCED` has a member's result, and `FENCING_OBSTACLE` why not.
 """
 
 from __future__ import annotations
@@ -34,9 +34,8 @@ def with_fenced_members(records: EvidenceRecords) -> EvidenceRecords:
     if facts.about(_BY_WATCHDOG, Observation):
         # The options say that the watchdog fences, but the outputs show a node that it leaves out.
         records = records.without(records.about(_BY_WATCHDOG, Observation))
-    return records.without(records.of(FencingEvidence, UsableFenceDevices)).plus(
-        [*facts, *from_replies, *_report_hidden_devices(outputs, sbd)]
-    )
+    other_records = records.without(records.of(FencingEvidence, UsableFenceDevices))
+    return other_records.plus([*facts, *from_replies, *_report_hidden_devices(outputs, sbd)])
 
 
 def _observe_queries(records: EvidenceRecords, facts: EvidenceRecords, sbd: Sbd) -> Iterator[Observation | UnclearInput]:
@@ -115,7 +114,7 @@ def _list_members(records: EvidenceRecords) -> Sequence[str]:
 
 
 def _observe_members(output: FencingEvidence, sbd: Sbd, members: Sequence[str]) -> Iterator[Observation]:
-    """Yield what one output shows of each member. A result's `can` is whether the member can be fenced, or `None` if that is not shown."""
+    """Yield what one output shows of each member. A result's `can_fence` is `None` if that is not shown."""
     shows_whole_configuration = output.setup.detail is FencingDetail.CONFIGURATION
     results = decide_fencing(output.setup, sbd, members)
     has_unfenced_member = any(result.can_fence is False for result in results.values())

@@ -1,8 +1,8 @@
 """Decides which application a cluster runs, and turns the hints that fit it and the other facts into observations.
 
-An *observation* says that a field has a value. A *hint* says so only for certain `applications`, or if the cluster has the facts that it
-`needs`. A *sign* is a hint at the application itself. Each hint has a rank: the cluster `RUNS` it, it runs but may only serve another
-application (`SECONDARY`), or it is only `INSTALLED`. What runs wins:
+An *observation* says that a field has a value. A *hint* (`ConditionalObservation`) says so only for certain `applications`, or if the
+cluster has the facts that it `needs`. A *sign* is a hint at the application itself. Each hint has a rank: the cluster `RUNS` it, it runs
+but may only serve another application (`SECONDARY`), or it is only `INSTALLED`. What runs wins:
 
 >>> from supportable.facts.fact import Source
 >>> resource = ConditionalObservation(WORKLOAD_PRODUCT, "postgresql", Source("cib.xml"), rank=RUNS, applications=("postgresql",))
@@ -27,6 +27,9 @@ _NO_APPLICATION: _Application = frozenset()
 """What a complete list of resources shows by itself. It is a `SECONDARY` sign, so it outranks packages and gives way to a resource."""
 _WITHOUT_RULES: _Application = frozenset({NO_RULES})
 """What such a list shows instead if it has only applications without support rules of their own, such as `ocf:heartbeat:vsftpd`."""
+
+
+_Replacement = tuple[ConditionalObservation, list[Observation]]
 
 
 def with_fitting_hints(records: EvidenceRecords) -> EvidenceRecords:
@@ -83,9 +86,7 @@ def _narrow(application: _Application, others: Iterable[_Application]) -> _Appli
     return application & frozenset().union(*others)
 
 
-def _observe_signs(
-    signs: Sequence[ConditionalObservation], products: frozenset[object]
-) -> Iterator[tuple[ConditionalObservation, list[Observation]]]:
+def _observe_signs(signs: Sequence[ConditionalObservation], products: frozenset[object]) -> Iterator[_Replacement]:
     """Yield each sign with an observation for each of the `products` that it shows."""
     # If the resource agent `SAPHana` is there, a weaker sign such as a clone with that name is not cited beside it.
     without_resource = products.difference(*_list_applications(signs, RUNS))
@@ -112,9 +113,7 @@ class _Cluster(NamedTuple):
         return not hint.applications or (bool(self.products) and self.products <= set(hint.applications))
 
 
-def _observe_other_hints(
-    records: EvidenceRecords, products: frozenset[object]
-) -> Iterator[tuple[ConditionalObservation, list[Observation]]]:
+def _observe_other_hints(records: EvidenceRecords, products: frozenset[object]) -> Iterator[_Replacement]:
     """Yield each hint that is no sign, with its observation if it counts."""
     strong_hints = [hint for hint in records.of(ConditionalObservation) if hint.rank != INSTALLED]
     cluster = _describe_cluster(records, products, strong_hints)

@@ -23,10 +23,7 @@ def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords,
     `written_files` are the deployment files.
     """
     products, judged_releases = resolved.values_of(WORKLOAD_PRODUCT), resolved.values_of(WORKLOAD_RELEASE)
-    database_hints = [
-        *records.about(WORKLOAD_RELEASE, ConditionalObservation),
-        *records.about(DISTRIBUTION_PACKAGE, ConditionalObservation),
-    ]
+    database_hints = records.about(WORKLOAD_RELEASE, ConditionalObservation) + records.about(DISTRIBUTION_PACKAGE, ConditionalObservation)
     packages = [hint for hint in database_hints if hint.rank == INSTALLED and hint.applications]
     # An upgrade often leaves the application's own old packages behind.
     application_sources = {hint.source for hint in packages if products == set(hint.applications) or hint.value in judged_releases}

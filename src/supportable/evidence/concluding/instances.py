@@ -76,7 +76,6 @@ def split_instances(records: EvidenceRecords, current: EvidenceRecords) -> dict[
 
 
 def _list_marked(records: EvidenceRecords) -> list[Observation]:
-    """Return the observations that name their instance."""
     return [entry for entry in records.of(Observation) if entry.instance]
 
 

@@ -2,8 +2,8 @@
 
 The member is renamed to `db1` in all records, so that the cluster's list and the host's own files describe one node and not two.
 
-A reader reports a member's name as the `value` of a `ConditionalObservation` for the field `nodes`. The hint's `item` is the host, or `THIS_MACHINE` (an
-empty string) for the machine that the file is from. `patroni.yml` gives one such hint, and `corosync-quorumtool` one for each member.
+A reader reports a member's name as the `value` of a hint (`ConditionalObservation`) for the field `nodes`. Its `item` is the host, or
+`THIS_MACHINE` for the machine that the file is from. `patroni.yml` gives one such hint, and `corosync-quorumtool` one for each member.
 """
 
 from __future__ import annotations

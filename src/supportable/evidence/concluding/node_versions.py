@@ -51,8 +51,6 @@ def choose_server_versions(records: EvidenceRecords, written_files: Collection[s
 
 
 class _MachineReleases(NamedTuple):
-    """The releases that one machine shows."""
-
     programs: list[_Release]
     packages: list[_Release]
 
@@ -165,11 +163,9 @@ def _choose_moved_fields(differing: str, disputed: set[str]) -> set[str]:
 def _list_node_versions(by_member: Mapping[str, Sequence[Observation]], names: Mapping[str, str]) -> Iterator[Observation]:
     for member, member_versions in by_member.items():
         conflicts = _find_conflicts(member_versions)
-        yield from (
-            entry._replace(field=NODE_VERSION_FIELDS[entry.field], item=names[member])
-            for entry in member_versions
-            if entry.field not in conflicts
-        )
+        for entry in member_versions:
+            if entry.field not in conflicts:
+                yield entry._replace(field=NODE_VERSION_FIELDS[entry.field], item=names[member])
 
 
 def _differ(observations: Sequence[Observation], field: str) -> bool:

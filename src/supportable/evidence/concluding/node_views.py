@@ -3,8 +3,8 @@
 A reader yields a `FieldPart` for each disk, say, with the value `None` if its node does not see that disk. One bad part may decide the
 field: a single mounted volume makes `cluster.mounted_volumes` true. A good value follows only if each part was seen by some node.
 
-Most good values are a `ConditionalObservation` of the rank `INSTALLED`, which gives way to any other source. `_JOINS` at the end has the function for each
-field. It gets all `parts`, and those that were `seen`.
+Most good values are a `ConditionalObservation` of the rank `INSTALLED`, which gives way to any other source. `_JOINS` at the end has the
+function for each field. It gets all `parts`, and those that were `seen`.
 """
 
 from __future__ import annotations

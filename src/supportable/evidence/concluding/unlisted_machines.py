@@ -3,7 +3,7 @@
 For example, the cluster lists db1 and db2, and a terminal also shows the operating system of the witness w1. Once db1 and db2 have
 shown theirs, w1 is certainly another machine. Until then it may be one of them under another name.
 
-A *record* is a value that a reader found. Machines are compared by *key*: the name in lower case, without its domain.
+Machines are compared by *key*: the name in lower case, without its domain.
 """
 
 from __future__ import annotations
@@ -19,6 +19,8 @@ from supportable.facts.fact import NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.instances import OWN_FIELDS
 from supportable.facts.item_names import is_placeholder_name
+
+_Record = Observation | ConditionalObservation
 
 
 def without_unlisted_machines(records: EvidenceRecords, written_files: Collection[str]) -> tuple[EvidenceRecords, list[Observation]]:
@@ -40,7 +42,7 @@ def without_unlisted_machines(records: EvidenceRecords, written_files: Collectio
     return _set_aside(unlisted, records, machines)
 
 
-def _list_reporting(records: EvidenceRecords, machines: MachineLookup) -> dict[str, Observation | ConditionalObservation]:
+def _list_reporting(records: EvidenceRecords, machines: MachineLookup) -> dict[str, _Record]:
     """Return the named machines that showed their operating system or the application's release, each with such a record."""
     reporting = {}
     for entry in records.showing(OS_RELEASE, WORKLOAD_RELEASE):
@@ -68,7 +70,7 @@ def _list_possible_servers(records: EvidenceRecords, machines: MachineLookup, me
 
 
 def _set_aside(
-    unlisted: dict[str, Observation | ConditionalObservation], records: EvidenceRecords, machines: MachineLookup
+    unlisted: dict[str, _Record], records: EvidenceRecords, machines: MachineLookup
 ) -> tuple[EvidenceRecords, list[Observation]]:
     """Return the records without those about the unlisted machines, and these by the machine's name."""
     machine_records = filter(_is_of_a_machine, records.of(Observation, ConditionalObservation))
@@ -79,7 +81,7 @@ def _set_aside(
     return records.without([*unlisted_records, *doubts]), outside
 
 
-def _is_of_a_machine(entry: Observation | ConditionalObservation) -> bool:
+def _is_of_a_machine(entry: _Record) -> bool:
     """Return whether a record describes the machine that showed it. The cluster's settings can be queried from anywhere."""
     is_installed = isinstance(entry, ConditionalObservation) and entry.rank == INSTALLED
     return is_installed or entry.field.startswith(NODES) or entry.field in (WORKLOAD_PRODUCT, *OWN_FIELDS)

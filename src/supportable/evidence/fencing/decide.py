@@ -2,7 +2,7 @@
 
 >>> setup = FencingSetup(devices=(Device("ipmi", "fence_ipmilan", host_list="n1"),), members=("n1", "n2"))
 >>> results = decide_fencing(setup, Sbd())
->>> results["n1"].can, results["n2"].can, results["n2"].obstacle.value
+>>> results["n1"].can_fence, results["n2"].can_fence, results["n2"].obstacle.value
 (True, False, 'not-listed')
 
 A device fences a member if its agent counts (`agents.py`), it lists that member, it has no defect, and another member may execute it.

@@ -92,8 +92,10 @@ def _compile_pattern(pattern: str) -> re.Pattern[str]:
 def matches_path(pattern: str, path: str) -> bool:
     """Whether a path of a layout stands for this path.
 
-    >>> matches_path("etc/*.cnf", "etc/my.cnf"), matches_path("etc/*.cnf", "etc/old/my.cnf"), matches_path("ha.txt#crm_mon *", "ha.txt#crm_mon -1")
-    (True, False, True)
+    >>> matches_path("etc/*.cnf", "etc/my.cnf"), matches_path("etc/*.cnf", "etc/old/my.cnf")
+    (True, False)
+    >>> matches_path("ha.txt#crm_mon *", "ha.txt#crm_mon -1")
+    True
     """
     start, wildcard, _ = pattern.partition("*")
     if not wildcard:

@@ -5,7 +5,7 @@ The manifest has an item for each command or file that the collector tried, with
     {"schema": "supportable/collected/1", "host": "db1", "items": [
       {"name": "commands/cib.xml", "how": "cibadmin --query", "outcome": "not-permitted"}]}
 
-For this item, `lacking` reports "not collected: not-permitted", and `remedies` says to collect again as root.
+For this item, `list_missing_items` reports "not collected: not-permitted", and `list_remedies` says to collect again as root.
 
 The hashes detect accidental changes and edits. They do not prevent forgery, because anyone who can modify a file can also rewrite the
 manifest.
@@ -64,7 +64,6 @@ class Manifest(NamedTuple):
 
     @property
     def collected_items(self) -> tuple[CollectedItem, ...]:
-        """The items whose file is in the bundle."""
         return tuple(item for item in self.items if item.outcome == "collected")
 
     def with_outcome(self, *outcomes: str) -> tuple[CollectedItem, ...]:

@@ -29,7 +29,8 @@ SOS = Layout(
     dates=("sos_commands/date/date", "sos_commands/general/date", "date", "sos_commands/date/date_--utc",
            "sos_logs/ui.log", "sos_logs/sos.log"),
     items=(
-        LayoutItem("sos_commands/host/hostname", "sos_commands/general/hostname", "hostname", "proc/sys/kernel/hostname", role=ItemRole.HOST),
+        LayoutItem("sos_commands/host/hostname", "sos_commands/general/hostname", "hostname", "proc/sys/kernel/hostname",
+             role=ItemRole.HOST),
         LayoutItem("sos_commands/kernel/uname_-a", "uname", role=ItemRole.HOST),
         LayoutItem("sos_commands/host/hostnamectl_status", role=ItemRole.HOST),
         LayoutItem("sos_commands/host/hostname_-f", "etc/hostname", role=ItemRole.HOST),

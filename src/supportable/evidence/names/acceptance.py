@@ -3,7 +3,6 @@
 Words that gave no fact, such as an unknown product `Acme`, cannot be checked. The user accepts that by listing their name. Only details
 can be accepted, and never a *safeguard*, such as fencing or a witness.
 
-A `ParsedPhrase` records some typed words, the `field` that they were written for, and the facts that they gave.
 A *description* is a system told in sentences, whose words were written for no field.
 A *topic* is something that a system uses, such as BitLocker.
 """

@@ -1,8 +1,7 @@
 """Reads the names of applications where a system has several, and chooses the main one.
 
-The main application gets the facts of the deployment, and the rules on its cluster. Each other release is kept by its name
-as a program, and `answer/programs/` judges it. The cluster's *design* is its topology and cluster
-software. All kinds of input make the same choice:
+The main application gets the facts of the deployment, and the rules on its cluster. Each other release is kept by its name as a
+program, and `answer/programs/` judges it. The cluster's *design* is its topology and cluster software. All input makes the same choice:
 
 >>> names = split_applications("PostgreSQL 16, SQL Server 2014, Standard Edition")
 >>> names

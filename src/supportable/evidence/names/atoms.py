@@ -1,7 +1,6 @@
 """Splits text into atoms for name matching: runs of letters, and numbers including their dots.
 
-Case, spaces, hyphens, accents and trademark signs are ignored. A run of letters ends where a number starts, so `SLES15-SP5` equals `SLES 15
-SP5`.
+Case, spaces, hyphens, accents and trademark signs are ignored. Letters end where a number starts, so `SLES15-SP5` equals `SLES 15 SP5`.
 """
 
 import re
@@ -35,7 +34,6 @@ _AIX_LEVEL = re.compile(
     re.IGNORECASE | re.ASCII,
 )
 _UMLAUTS = (("ä", "ae"), ("ö", "oe"), ("ü", "ue"), ("ß", "ss"))
-# Characters that are ignored in vocabulary names.
 _IGNORED_CHARACTERS = str.maketrans("", "", " \t-/()&,_'\"+")
 
 

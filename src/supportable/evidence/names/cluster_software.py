@@ -1,7 +1,6 @@
 """Tells what a value that names no known cluster software may be: a third party's product, or the cluster's own name.
 
 `Acme (third-party)` says which it is. A plain `Acme` is probably a product, and `sql-prod01` is the name of the cluster.
-A parsed phrase records typed words, the `field` that they were written for, and the facts that they gave.
 """
 
 from __future__ import annotations

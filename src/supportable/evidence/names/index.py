@@ -34,7 +34,7 @@ class NameIndex(NamedTuple):
     implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]]
     """The facts that a value or series implies. A value `*` or `**` stands for a part of the written number."""
     word_lists: Mapping[str, Mapping[str, str]]
-    """For each group of `names/words.yaml`, the key under which a word is listed: `words["truth"]["ja"]` is `yes`."""
+    """For each group of `names/words.yaml`, the key under which a word is listed: `word_lists["truth"]["ja"]` is `yes`."""
     borrows_from: Mapping[str, str]
     """For each field that borrows its names, the field that has them."""
     earlier_releases: Mapping[Sense, Mapping[str, str]]
@@ -44,7 +44,7 @@ class NameIndex(NamedTuple):
     listed_in: Mapping[Sense, str]
     """The user's file that lists the releases of a series."""
     spellings: tuple[str, ...]
-    """All names in `values`, `heads` and `words`, and all identifiers, sorted."""
+    """All names in `values`, `series_by_head` and `word_lists`, and all identifiers, sorted."""
 
     def has_beginning(self, letters: str) -> bool:
         """Return whether any name or keyword begins with these letters."""

@@ -63,8 +63,10 @@ def feature_called(text: str) -> str | None:
 def correct_misplaced_key(prefix: str, key: str) -> str | None:
     """Return the correct key for one that belongs to a different subject than its group, or `None` for any other key.
 
-    >>> correct_misplaced_key("cluster.witness.", "domain"), correct_misplaced_key("cluster.witness.", "virtual"), correct_misplaced_key("cluster.", "virtual")
-    ('cluster.witness.in_domain', 'nodes.virtual', None)
+    >>> correct_misplaced_key("cluster.witness.", "domain"), correct_misplaced_key("cluster.witness.", "virtual")
+    ('cluster.witness.in_domain', 'nodes.virtual')
+    >>> correct_misplaced_key("cluster.", "virtual") is None
+    True
     """
     name = _look_up(prefix, key)
     if name is None or not _is_in_wrong_group(name, prefix):

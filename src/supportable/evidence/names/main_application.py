@@ -104,9 +104,8 @@ def _replace_main(deployment: Deployment, facts: Mapping[str, Fact]) -> Deployme
     design = _read_design(deployment)
     details = [field for field in (WORKLOAD_PRODUCT, *applications.PROGRAM_FIELDS, *list_details(WORKLOAD_PRODUCT)) if field not in design]
     # The record of the words that named the former application would state it again.
-    phrases = [
-        phrase for phrase in deployment.parsed_phrases if dict(phrase.values).keys().isdisjoint((WORKLOAD_PRODUCT, WORKLOAD_RELEASE))
-    ]
+    naming_fields = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE)
+    phrases = [phrase for phrase in deployment.parsed_phrases if dict(phrase.values).keys().isdisjoint(naming_fields)]
     phrases = [phrase for phrase in phrases if phrase not in list_names_of_other(deployment)]
     changed = deployment.without(details).with_facts(facts).with_phrases(phrases).with_programs(programs)
     return derive_again(changed, newer=facts, before=deployment)

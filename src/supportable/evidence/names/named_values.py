@@ -254,9 +254,8 @@ def _with_release(edition: ParsedText, known: Mapping[str, Value]) -> ParsedText
     if release.unread_spans or release.ambiguities or "nodes.os.release" not in release.fields:
         return edition
     shifted_mentions = (mention._replace(start=mention.start + offset, end=mention.end + offset) for mention in release.mentions)
-    return edition._replace(
-        mentions=(*edition.mentions, *shifted_mentions), unread_spans=tuple(span for span in edition.unread_spans if span[0] < offset)
-    )
+    unread_spans = tuple(span for span in edition.unread_spans if span[0] < offset)
+    return edition._replace(mentions=(*edition.mentions, *shifted_mentions), unread_spans=unread_spans)
 
 
 def _is_only_a_hypervisor(parsed: ParsedText) -> bool:

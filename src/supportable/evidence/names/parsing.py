@@ -1,4 +1,4 @@
-"""Parses free text into field values (`mentions`), ambiguous parts (`questions`) and unrecognised words (`left`).
+"""Parses free text into field values (`mentions`), ambiguous parts (`ambiguities`) and unrecognised words (`unread_spans`).
 
 >>> parsed = read_text("RHEL 9 on Acme", None, {})
 >>> parsed.fields, parsed.not_understood
@@ -11,7 +11,7 @@ Nothing is guessed. The steps, in order:
 3. A product that only stands beside the system is dropped: `SQL Server 2022 for SharePoint 2019` (`secondary.py`).
 4. An inexact release is dropped: `Windows Server 2016 or later`.
 5. Each piece gets its meanings from the pieces around it (`meanings.py`). A sentence has further rules (`sentences.py`).
-6. Outside a sentence, two values of one field become a question: `RHEL 8 and RHEL 9`.
+6. Outside a sentence, two values of one field become an ambiguity: `RHEL 8 and RHEL 9`.
 7. If words are left, steps 2 to 6 are tried again with typos corrected: `SQL Sevrer 2019` (`typos.py`).
 """
 
@@ -37,7 +37,7 @@ _FIRST_PASS, _FINAL_PASS = "first", "final"
 
 
 class ParsedText(NamedTuple):
-    """The recognised, ambiguous and unrecognised (`left`) parts of a text. `corrections` pairs each typo with its correction."""
+    """The recognised, ambiguous and unrecognised parts of a text. `corrections` pairs each typo with its correction."""
 
     text: str
     mentions: tuple[NameMention, ...] = ()
@@ -112,12 +112,12 @@ def _move_to_field(result: ParsedText, names_field: str, field: str) -> ParsedTe
             unread_spans.append((mention.start, mention.end))
         elif names_field in mention.fields:
             mentions.append(mention._replace(fields={field: mention.fields[names_field]}, implied={}))
-    questions = []
-    for question in result.ambiguities:
-        meanings = tuple({field: meaning[names_field]} for meaning in question.meanings if names_field in meaning)
+    ambiguities = []
+    for ambiguity in result.ambiguities:
+        meanings = tuple({field: meaning[names_field]} for meaning in ambiguity.meanings if names_field in meaning)
         if meanings:
-            questions.append(question._replace(meanings=meanings))
-    return result._replace(mentions=tuple(mentions), ambiguities=tuple(questions), unread_spans=tuple(sorted(unread_spans)))
+            ambiguities.append(ambiguity._replace(meanings=meanings))
+    return result._replace(mentions=tuple(mentions), ambiguities=tuple(ambiguities), unread_spans=tuple(sorted(unread_spans)))
 
 
 def _read_atoms(
@@ -130,7 +130,7 @@ def _read_atoms(
         pieces = _without_qualified(pieces)
 
     mentions: list[NameMention] = []
-    questions: list[Ambiguity] = []
+    ambiguities: list[Ambiguity] = []
     unread_spans: list[tuple[int, int]] = []
     subjects = list_subjects(pieces, field)
     for position, piece in enumerate(pieces):
@@ -139,7 +139,7 @@ def _read_atoms(
         is_edition = bool(prose) and sentences.names_an_edition(piece, text, start, end)
         subject = subjects[position]
         # In `SQL Server 2019 on Windows Server 2022 Developer Edition`, the edition is not that of Windows.
-        if is_edition and sentences.is_edition_of_application(piece, subject, text[:start], mentions, questions):
+        if is_edition and sentences.is_edition_of_application(piece, subject, text[:start], mentions, ambiguities):
             subject = "workload"
         meanings = find_meanings(piece, subject, names, mentions, text_atoms)
 
@@ -161,13 +161,13 @@ def _read_atoms(
         if len(meanings) == 1:
             mentions.append(NameMention(start, end, meanings[0].fields, meanings[0].implied))
         elif meanings:
-            questions.append(Ambiguity(start, end, tuple(meaning.fields for meaning in meanings)))
+            ambiguities.append(Ambiguity(start, end, tuple(meaning.fields for meaning in meanings)))
         elif is_edition or piece.kind in _KINDS_NEEDING_A_MEANING:
             unread_spans.append((start, end))
     if not prose:
         mentions, conflicts = _without_conflicts(mentions)
-        questions += conflicts
-    return ParsedText(text=text, mentions=tuple(mentions), ambiguities=tuple(questions), unread_spans=_merge_adjacent(text, unread_spans))
+        ambiguities += conflicts
+    return ParsedText(text, tuple(mentions), tuple(ambiguities), _merge_adjacent(text, unread_spans))
 
 
 def _is_bare_release(text: str, names: NameIndex, field: str, known: Mapping[str, Value | Absence]) -> bool:
@@ -225,22 +225,20 @@ def _open_last_release(marked: list[Piece]) -> None:
 
 
 def _without_conflicts(mentions: Iterable[NameMention]) -> tuple[list[NameMention], tuple[Ambiguity, ...]]:
-    """Remove the fields that have conflicting values, and return a question for each."""
-    kept_mentions = list(mentions)
-    questions = []
-    for field in dict.fromkeys(name for mention in kept_mentions for name in mention.fields):
-        rivals = [mention for mention in kept_mentions if field in mention.fields]
+    """Remove the fields that have conflicting values, and return an ambiguity for each."""
+    kept = list(mentions)
+    ambiguities = []
+    for field in dict.fromkeys(name for mention in kept for name in mention.fields):
+        rivals = [mention for mention in kept if field in mention.fields]
         values = list(dict.fromkeys(mention.fields[field] for mention in rivals))
         if field == WORKLOAD_PRODUCT and tuple(values) in FIELDS[field].built_on:
             # The second name is that of a layer of the first product, as in `S/4HANA 2023 ASCS/ERS`.
-            kept_mentions = [
-                mention._replace(fields={**mention.fields, field: values[0]}) if mention in rivals else mention for mention in kept_mentions
-            ]
+            kept = [mention._replace(fields={**mention.fields, field: values[0]}) if mention in rivals else mention for mention in kept]
         elif len(values) > 1:
-            questions.append(Ambiguity(rivals[0].start, rivals[-1].end, tuple({field: value} for value in values)))
-            kept_mentions = [_without_field(mention, field) for mention in kept_mentions]
-    meaningful = [mention for mention in kept_mentions if mention.fields or mention.implied]
-    return meaningful, tuple(questions)
+            ambiguities.append(Ambiguity(rivals[0].start, rivals[-1].end, tuple({field: value} for value in values)))
+            kept = [_without_field(mention, field) for mention in kept]
+    meaningful = [mention for mention in kept if mention.fields or mention.implied]
+    return meaningful, tuple(ambiguities)
 
 
 def _without_field(mention: NameMention, field: str) -> NameMention:

@@ -41,10 +41,10 @@ class Piece(NamedTuple):
 
     kind       example         further attributes
     name       Enterprise      `meanings`
-    release    RHEL 9.4        `meanings`; `about` is its series
-    head       Windows Server  `about` are the series of this operating system, whose release is missing
-    numbered   SP1             `about` is `(("service_pack", ""),)`, and `number` is 1
-    patch      Aug24SU         `about` is `(("aug24su", ""),)`
+    release    RHEL 9.4        `meanings`; `senses` has its series
+    head       Windows Server  `senses` are the series of this operating system, whose release is missing
+    numbered   SP1             `senses` is `(("service_pack", ""),)`, and `number` is 1
+    patch      Aug24SU         `senses` is `(("aug24su", ""),)`
     build      15.2.1544
     linux      HA              (stands for the cluster software of a distribution)
     after      or later

@@ -237,9 +237,8 @@ def _list_names() -> _ProductNames:
     names = name_index()
     numbered: dict[str, set[str]] = {}
     for head, series in names.series_by_head.items():
-        numbered[head] = _list_first_numbers(
-            release for sense in series for release in (*names.releases[sense], *names.earlier_releases[sense])
-        )
+        releases = (release for sense in series for release in (*names.releases[sense], *names.earlier_releases[sense]))
+        numbered[head] = _list_first_numbers(releases)
     hypervisor_numbers = _list_first_numbers(str(release.value) for product in table("numbered_releases") for release in product.releases)
     numbered |= {squash_name(suite): set(hypervisor_numbers) for suite in SUITE_VERSIONS.values()}
 

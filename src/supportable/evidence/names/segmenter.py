@@ -229,11 +229,8 @@ class Segmenter:
     def _match_head(self, at: int, heads: SeriesHeads) -> Piece | None:
         """Match an operating system without a release, if the name is long enough to be unambiguous: `RHEL`, but not `Win`."""
         for last, series in heads:
-            if (
-                series[0][0] == "nodes.os.release"
-                and last - at + len(self.text.join(at, last)) > 4
-                and self.text.join(at, last) not in self.index.word_lists["silent"]
-            ):
+            name = self.text.join(at, last)
+            if series[0][0] == "nodes.os.release" and last - at + len(name) > 4 and name not in self.index.word_lists["silent"]:
                 return Piece("head", at, last, senses=series)
         return None
 

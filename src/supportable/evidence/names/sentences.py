@@ -38,21 +38,21 @@ def names_an_edition(piece: Piece, text: str, start: int, end: int) -> bool:
 
 
 def is_edition_of_application(
-    piece: Piece, subject: str, before: str, mentions: Sequence[NameMention], questions: Sequence[Ambiguity]
+    piece: Piece, subject: str, before: str, mentions: Sequence[NameMention], ambiguities: Sequence[Ambiguity]
 ) -> bool:
     """Return whether an edition is the application's, whatever its `subject`. `before` is the text up to it."""
-    if subject == "nodes.os" and _is_apart_from_os(piece, before, mentions, questions):
+    if subject == "nodes.os" and _is_apart_from_os(piece, before, mentions, ambiguities):
         return True
     return bool(_AFTER_APPLICATION_WORD.search(before) and find_last_value(mentions, "workload.release"))
 
 
-def _is_apart_from_os(piece: Piece, before: str, mentions: Sequence[NameMention], questions: Sequence[Ambiguity]) -> bool:
+def _is_apart_from_os(piece: Piece, before: str, mentions: Sequence[NameMention], ambiguities: Sequence[Ambiguity]) -> bool:
     """Return whether an edition after the name of an operating system is the application's."""
     if not find_last_value(mentions, "workload.release") and not find_last_value(mentions, "workload.product"):
         return False
     if not any("nodes.os.edition" in meaning.fields for meaning in piece.meanings):
         return True
-    ends = [question.end for question in questions]
+    ends = [ambiguity.end for ambiguity in ambiguities]
     for mention in mentions:
         if any(field.startswith("nodes.os.") for field in mention.fields):
             ends.append(mention.end)

@@ -2,8 +2,6 @@
 
 One with rules of its own comes first, then one that has only end dates, then one that ends with the operating system. The others run beside
 it and contradict nothing: SQL Server, SharePoint and IIS often share a machine.
-
-An `Observation` is what one source says about a field. A `ParsedPhrase` records written words, and the facts that they gave.
 """
 
 from collections.abc import Collection, Sequence

@@ -3,7 +3,7 @@
 >>> single_value("ja", FIELDS["cluster.fencing_enabled"], name_index())
 (True, {})
 
-Words are compared in lower case and without spaces. `names.words` has the lists of `names/words.yaml`, which map each word to
+Words are compared in lower case and without spaces. `names.word_lists` has the lists of `names/words.yaml`, which map each word to
 its usual form: the list `truth` maps `ja` to `yes`, and the list `absent` has the words for "there is none".
 """
 

@@ -37,7 +37,7 @@ def word_list_lines(file: str) -> Iterator[tuple[str, str, str]]:
 
 
 def lines_joined(file: str) -> Iterator[tuple[str, str, str, str]]:
-    """Like `lines`, but also yield the normalised value. The whole file is normalised at once, which is much faster."""
+    """Like `word_list_lines`, but also yield the normalised value. The whole file is normalised at once, which is much faster."""
     # Imported lazily for fast startup: names that are only printed are compared with nothing.
     from supportable.evidence.names.atoms import squash_name
 

@@ -19,7 +19,6 @@ _WORD_LENGTH_MAX = 40
 """No known word is longer, and generating a word's variants takes quadratic time."""
 _LETTERS = "abcdefghijklmnopqrstuvwxyz"
 _ANY_TYPO_LENGTH_MIN, _SWAP_LENGTH_MIN = 5, 4
-"""A word of five letters or more may have any typo, and one of four only two swapped letters."""
 
 
 def correct_typos(

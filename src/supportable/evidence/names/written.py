@@ -295,7 +295,8 @@ def _read_ended_series(text: str, field: str, known: Mapping[str, Value], usual_
         return None
     if not full_name.is_assumed:
         return value
-    assumption = f"`{text}` means {name_of(WORKLOAD_RELEASE, value.stated[WORKLOAD_RELEASE])}, the newest release of that name; all of them have ended"
+    release = name_of(WORKLOAD_RELEASE, value.stated[WORKLOAD_RELEASE])
+    assumption = f"`{text}` means {release}, the newest release of that name; all of them have ended"
     return value._replace(stated={**value.stated, "workload.version": major}, assumption=assumption)
 
 

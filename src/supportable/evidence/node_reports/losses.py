@@ -2,7 +2,6 @@
 
 An archive that was not read to its end is a *loss*: the rest could show anything, so the system is not called supported. But if db1's sos
 report is cut short and the user adds a whole one of db1 that is at least as new, the loss no longer matters.
-Each report (the bundle or archive of one machine) has a `NodeReport` record in the deployment.
 """
 
 from __future__ import annotations

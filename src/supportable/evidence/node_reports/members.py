@@ -1,8 +1,8 @@
 """Decides which member of a cluster a machine is, and whether two reports are of one machine.
 
 A *report* is the bundle or archive of one machine at one time, and its *record* (`NodeReport`) has the machine's names and addresses.
-The host `vm17` may be the member `web2`: `identify` finds that from the cluster's configuration, which has an *entry* (`NodeIdentity`) with
-the name, id and addresses of each node.
+The host `vm17` may be the member `web2`: `identify_node` finds that from the cluster's configuration, which has an *entry*
+(`NodeIdentity`) with the name, id and addresses of each node.
 
 Names are compared by *key* (`node_key`). A *stand-in* is a name such as `host0`, which `sos clean` puts in place of the real one.
 A function that finds no name returns an empty string.
@@ -154,9 +154,7 @@ def _list_addresses(evidence: EvidenceRecords) -> tuple[str, ...]:
     return tuple(sorted(interface_addresses | link_addresses))
 
 
-def _find_entry(
-    entries: Sequence[NodeIdentity], node_id: int | None, names: Sequence[str], addresses: Sequence[str]
-) -> NodeIdentity | None:
+def _find_entry(entries: list[NodeIdentity], node_id: int | None, names: list[str], addresses: Sequence[str]) -> NodeIdentity | None:
     """Return the only configured node with the machine's id, or else with its name or an address."""
     with_id = [entry for entry in entries if entry.node_id is not None]
     by_id = [entry for entry in with_id if entry.node_id == node_id]

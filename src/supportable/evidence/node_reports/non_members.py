@@ -1,6 +1,6 @@
 """Sets aside the reports (bundles or archives) of machines that are certainly not in the cluster, such as a client or a quorum server.
 
-If the cluster lists db1 and db2, a report of app1 may still be one of them under another name. So it depends on the report's `MembershipSign`:
+If the cluster lists db1 and db2, a report of app1 may still be one of them under another name. The report's `MembershipSign` decides:
 
 - `LIKELY`: it has a cluster's configuration, or is damaged. It stays, unless newer reports show that the machine has left.
 - `POSSIBLE`: it has a member's software, or does not show its software. It stays while some member is *unreported*: has no report.

@@ -103,7 +103,7 @@ class ReportIndex:
         return item.subject in self.subjects or (item.scope is ItemScope.PACEMAKER and CIB in self.subjects)
 
     def settles(self, entry: ReaderOutput, point: ClaimSubject) -> bool:
-        """Return whether it has a finding on the same point that is at least as certain."""
+        """Return whether it has a finding on the same subject that is at least as certain."""
         points = self._points if _is_only_installed(entry) else self._definite_points
         # One application does not rule out another.
         return point in points or (point.field != WORKLOAD_PRODUCT and point._replace(variant=()) in points)

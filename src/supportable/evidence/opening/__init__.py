@@ -2,5 +2,5 @@
 
 In: paths of files, folders, zips and tars.
 Out: the records of each file, or the reason why it has none.
-Start with `file_findings`.
+Start with `file_records`.
 """

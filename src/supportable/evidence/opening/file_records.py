@@ -31,6 +31,9 @@ if TYPE_CHECKING:
     from supportable.evidence.node_reports.items import ReportItem
 
 
+_OpenFiles = Callable[[], Iterable[LoadedFile | UnopenedFile]]
+
+
 class WrittenFile(NamedTuple):
     """What a deployment file gave besides the records that cite it: its deployment's name, notes on its keys, and the implied facts."""
 
@@ -58,7 +61,6 @@ class FileRecords:
 
     @property
     def findings(self) -> EvidenceRecords:
-        """What was found so far, for the code that concludes."""
         return EvidenceRecords(mark_namesake_entries(self.found))
 
     def only(self, names: set[str]) -> FileRecords:
@@ -99,7 +101,7 @@ class FileRecords:
         self.unread = [entry for entry in self.unread if entry.file not in copies]
         self.unread += [UnreadFile(file, SPARE_COPY) for file in sorted(copies)]
 
-    def add(self, survey: ArchiveSurvey, loose_files: Callable[[], Iterable[LoadedFile | UnopenedFile]]) -> None:
+    def add(self, survey: ArchiveSurvey, loose_files: _OpenFiles) -> None:
         """Read one path: its support archives by their layouts, and then its loose files by content."""
         first_record = len(self.found)
         for archive in survey.archives():
@@ -111,9 +113,7 @@ class FileRecords:
         if losses:
             self._record_losses(losses, first_record)
 
-    def add_loose_files(
-        self, loose_files: Callable[[], Iterable[LoadedFile | UnopenedFile]], survey: ArchiveSurvey | None = None
-    ) -> dict[str, ArchiveLoss]:
+    def add_loose_files(self, loose_files: _OpenFiles, survey: ArchiveSurvey | None = None) -> dict[str, ArchiveLoss]:
         """Read files by their content, and return the archives among them that are damaged."""
         losses = {}
         verifier = ManifestVerifier(loose_files)

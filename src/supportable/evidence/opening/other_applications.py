@@ -30,11 +30,8 @@ _AS_PEOPLE_WRITE = re.compile(r"[A-Z]\w*(?: [\w.]+)+")
 
 def find_other_applications(evidence: Evidence, records: list[ReaderOutput]) -> Iterator[Program]:
     """Yield the releases that a file names, if it gave an application. `records` are those that its reader yielded."""
-    known_values = {
-        entry.value
-        for entry in records
-        if type(entry) is Observation and entry.field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
-    }
+    naming_fields = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
+    known_values = {entry.value for entry in records if type(entry) is Observation and entry.field in naming_fields}
     if not known_values:
         return
     products = [product for product in FIELDS[WORKLOAD_PRODUCT].values if FIELDS[WORKLOAD_RELEASE].family(product)]
@@ -56,10 +53,8 @@ def find_other_applications(evidence: Evidence, records: list[ReaderOutput]) -> 
 
 def _find_places(text: str, products: list[str]) -> Iterator[tuple[str, int]]:
     """Yield the words around each different place where a number follows a product, with their line."""
-    beginnings = {word[: len("Postgres")] for product in products for word in name_of(WORKLOAD_PRODUCT, product).split()} - {
-        "Server",
-        "Database",
-    }
+    beginnings = {word[: len("Postgres")] for product in products for word in name_of(WORKLOAD_PRODUCT, product).split()}
+    beginnings -= {"Server", "Database"}
     seen_passages = set()
     line, counted_to = 1, 0
     for match in re.finditer(rf"(?i)\b(?:MS)?(?:{'|'.join(sorted(beginnings))})[a-z ]{{0,30}} \d", text):

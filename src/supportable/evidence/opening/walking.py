@@ -5,8 +5,8 @@ A path is walked twice:
 1. `list_bundle` yields a `ListedFile` for each file without opening it, so that `archives/survey.py` can find vendors' support archives.
 2. `open_bundle` reads the files that those archives do not cover, and yields a `LoadedFile` with the bytes of each.
 
-Every skipped file is yielded as `UnopenedFile` with a reason, so that it cannot be mistaken for a checked one. Iteration is lazy, and nothing
-is written. Below, `where` is a path on disk, and `name` is what the user is shown: `/tmp/case/n1/cib.xml` is `case/n1/cib.xml`.
+Every skipped file is yielded as `UnopenedFile` with a reason, so that it cannot be mistaken for a checked one. Iteration is lazy, and
+nothing is written. Below, `name` is what the user is shown: `/tmp/case/n1/cib.xml` is `case/n1/cib.xml`.
 """
 
 from __future__ import annotations
@@ -104,6 +104,7 @@ def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: 
     it cannot be opened. What is `covered` is left out.
     """
     disk_path, quota = os.fspath(path), Quota(covered=covered)
+    shown = printable_name(disk_path)
     try:
         name = name or printable_name(_basename(path))
         status = os.stat(disk_path)  # noqa: PTH116  # the rest of this module needs `os` as well
@@ -114,24 +115,15 @@ def open_bundle(path: Path, covered: Callable[[str], bool] | None = None, name: 
         elif stat.S_ISREG(status.st_mode):
             members = _read_file_or_archive(_open_checked(disk_path, status, _FLAGS), name, quota)
         else:
-            raise UsageError(
-                f"`{printable_name(disk_path)}` is {_describe_special(status.st_mode)}",
-                hint="save its contents to a file and specify that file",
-            )
+            raise UsageError(f"`{shown}` is {_describe_special(status.st_mode)}", hint="save its contents to a file and specify that file")
     except (FileNotFoundError, NotADirectoryError, ValueError) as error:
-        advice = (
-            "standard input is not read: save it to a file, and name that"
-            if printable_name(disk_path) == "-"
-            else "check the spelling of the path"
-        )
-        raise UsageError(f"no such file or directory: `{printable_name(disk_path)}`", hint=advice) from error
+        advice = "standard input is not read: save it to a file, and name that" if shown == "-" else "check the spelling of the path"
+        raise UsageError(f"no such file or directory: `{shown}`", hint=advice) from error
     except FileRefused as refused:
-        raise EvidenceError(
-            f"`{printable_name(disk_path)}` was not read: {refused}", hint="try again when no other program is writing to it"
-        ) from refused
+        raise EvidenceError(f"`{shown}` was not read: {refused}", hint="try again when no other program is writing to it") from refused
     except OSError as error:
         hint = "ask its owner for read permission" if isinstance(error, PermissionError) else None
-        raise EvidenceError(f"`{printable_name(disk_path)}` {_describe_read_error(error)}", hint=hint) from error
+        raise EvidenceError(f"`{shown}` {_describe_read_error(error)}", hint=hint) from error
     yield from members
     if rest := quota.describe_skipped(name):
         yield rest

@@ -18,14 +18,14 @@ from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 
 def why(name: str, paths: Sequence[Path | str], output_format: str, width: int) -> str:
     """Return the sources of a field's value or a listing's items; raise `UsageError` for an unknown name."""
-    from supportable.evidence.output import origins_report as report
+    from supportable.evidence.output import origins_report
 
     name = resolve_field(name, [*FIELDS, *LISTINGS, *TOPICS])
     inputs = read_unmerged(paths) if paths else CombinedEvidence(name="", observations=(), read=(), unread=())
     result = trace_origins(name, inputs.observations + inputs.unrecognised)
     if output_format == "text":
-        return report.render(result, inputs.read, inputs.unread, width)
-    return report.render_json(result, inputs.read, inputs.unread)
+        return origins_report.render(result, inputs.read, inputs.unread, width)
+    return origins_report.render_json(result, inputs.read, inputs.unread)
 
 
 def facts_text(paths: Sequence[Path | str], output_format: str, width: int) -> str:

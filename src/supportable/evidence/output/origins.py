@@ -24,6 +24,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
 
+_Record = Observation | NameList | NodeReport | ParsedPhrase | Program | UnclearInput
 _IMPLYING_FIELD_BY_COUNT = {"cluster.fencing_devices": "cluster.fence_agent"}
 """Counts, each with the field whose value shows that there is at least one."""
 
@@ -64,9 +65,7 @@ class _Assigned(NamedTuple):
     item: str | None
 
 
-def trace_origins(
-    name: str, observations: Iterable[Observation | NameList | NodeReport | ParsedPhrase | Program | UnclearInput]
-) -> Origins:
+def trace_origins(name: str, observations: Iterable[_Record]) -> Origins:
     """Trace the value of a field, or the items of a listing."""
     records = list(observations)
     deployment = assemble("", records)

@@ -141,9 +141,8 @@ class _ParagraphSplitter:
         above, text = self._stripped_lines[index - 1 : index + 1]
         below = "".join(self._stripped_lines[index + 1 : index + 2])
         # A second line of dashes closes a table.
-        is_below_titles = above.startswith("--") and not any(
-            line.startswith("--") for line in self._stripped_lines[max(index - 20, 0) : index - 1]
-        )
+        further_above = self._stripped_lines[max(index - 20, 0) : index - 1]
+        is_below_titles = above.startswith("--") and not any(line.startswith("--") for line in further_above)
         # Each of these may be the first line of an output, unless the line above shows that the same output goes on.
         if text.startswith(POSSIBLE_FIRST_LINES):
             return text[:4] != above[:4] and not is_below_titles
@@ -215,9 +214,8 @@ class _ParagraphSplitter:
 
     def _continues_configuration(self, devices_start: int, start: int) -> bool:
         """Return whether a list of devices is the middle of a `pcs config` that lost its top, and perhaps some devices with it."""
-        return (
-            self._stripped_lines[start].startswith("Cluster Properties:") and "Fencing Levels:" in self._stripped_lines[devices_start:start]
-        )
+        lines = self._stripped_lines
+        return lines[start].startswith("Cluster Properties:") and "Fencing Levels:" in lines[devices_start:start]
 
     def _trim(self, start: int, end: int, readers: dict[int, Reader]) -> Iterator[Span]:
         """Yield the output in these lines, and the text above and below it as spans of their own."""

@@ -121,9 +121,8 @@ class CommandOutput(NamedTuple):
     def of_command(self, command: str, text: str, lines_before: int) -> CommandOutput:
         """Return a part of this output that another command printed. `lines_before` counts from this output's start."""
         command = command.strip().removeprefix("sudo ")
-        return self._replace(
-            name=_name_output(self.name, command), text=text, lines_before=self.lines_before + lines_before, command=command
-        )
+        name = _name_output(self.name, command)
+        return self._replace(name=name, text=text, lines_before=self.lines_before + lines_before, command=command)
 
     def keep_proven(self, records: Iterable[ReaderOutput]) -> Iterator[ReaderOutput]:
         """Yield the records that this output supports. Partial output gives no complete list, no count and no absence."""

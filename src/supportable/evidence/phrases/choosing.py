@@ -38,14 +38,15 @@ ROUNDS_MAX = 3
 
 
 Span = tuple[int, int]
+PhraseMatch = tuple[Phrase, Match]
 Cues = dict[str, list[Span]]
 """Where each kind of cue stands."""
 
 
 class Statement(NamedTuple):
-    """What the tokens from `first` up to `last` state. `implied` facts give way to stated ones; `differ` has the facts of unlike nodes.
+    """What the tokens from `first` up to `last` state. `implied` facts give way to stated ones; `node_variants` are of unlike nodes.
 
-    `component` is a third party's product that the tokens name. `might` are facts that they may mean, but do not state.
+    `component` is a third party's product that the tokens name. They may mean the `possible_facts`, but do not state them.
     """
 
     first: int
@@ -89,21 +90,16 @@ def _is_of_a_cluster(field: str, value: Value | Absence) -> bool:
     return field.startswith(("cluster.", TOPOLOGY)) and value is not ABSENT
 
 
-def choose_phrases(
-    text: TokenText, phrases: Sequence[Phrase], known_facts: Fields
-) -> tuple[list[tuple[Phrase, Match]], Cues, PhraseContext]:
+def choose_phrases(text: TokenText, phrases: Sequence[Phrase], known_facts: Fields) -> tuple[list[PhraseMatch], Cues, PhraseContext]:
     """Return the chosen phrases with their positions, the cues, and the context in which they were chosen."""
     entries, name_facts = phrases_for("implied", text.stems), list(named_in(text))
-    chosen: list[tuple[Phrase, Match]] = []
+    chosen: list[PhraseMatch] = []
     cues: Cues = {}
     for _ in range(ROUNDS_MAX):
         statements = [statement_of(phrase, match) for phrase, match in chosen]
-        facts = [
-            *(statement.fields for statement in statements),
-            *name_facts,
-            known_facts,
-            *(statement.implied for statement in statements),
-        ]
+        stated = [statement.fields for statement in statements]
+        implied = [statement.implied for statement in statements]
+        facts = [*stated, *name_facts, known_facts, *implied]
         clustered = is_clustered(statements, cues, known_facts) or any(TOPOLOGY in name for name in name_facts)
         context = implied_by(text, facts, {}, entries=entries, clustered=clustered).context
         all_matches = ((phrase, match) for phrase in phrases for match in context.matches(phrase))
@@ -116,15 +112,15 @@ def choose_phrases(
     return chosen, cues, context
 
 
-def _rank(candidate: tuple[Phrase, Match]) -> tuple[int, bool, bool, bool]:
+def _rank(candidate: PhraseMatch) -> tuple[int, bool, bool, bool]:
     """Sort the longest match first; then a phrase that is not weak, one that needs words nearby, and one for certain products."""
     phrase, match = candidate
     return -len(match.taken), phrase.weak, not phrase.near, phrase.when == ALWAYS
 
 
-def _assign_words(matches: Iterable[tuple[Phrase, Match]]) -> tuple[list[tuple[Phrase, Match]], Cues]:
+def _assign_words(matches: Iterable[PhraseMatch]) -> tuple[list[PhraseMatch], Cues]:
     """Go through the matches in order, and keep each whose words are still free."""
-    chosen: list[tuple[Phrase, Match]] = []
+    chosen: list[PhraseMatch] = []
     cues: Cues = {}
     taken: set[int] = set()
     for phrase, match in matches:
@@ -140,7 +136,7 @@ def _assign_words(matches: Iterable[tuple[Phrase, Match]]) -> tuple[list[tuple[P
     return chosen, cues
 
 
-def _adds_user_meaning(phrase: Phrase, match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
+def _adds_user_meaning(phrase: Phrase, match: Match, chosen: Sequence[PhraseMatch]) -> bool:
     """Return whether a user's phrase lost its words to a built-in one about other fields. A release may have added that, so both count."""
     user_packs = [vocabulary.pack for vocabulary in own_vocabularies()]
     if not user_packs or not phrase.sets or phrase.weak or _pack_of(phrase) not in user_packs:
@@ -158,7 +154,7 @@ def _pack_of(phrase: Phrase) -> str:
     return phrase.place.file.partition("/")[0]
 
 
-def _drop_overruled(matches: Sequence[tuple[Phrase, Match]], text: TokenText) -> list[tuple[Phrase, Match]]:
+def _drop_overruled(matches: Sequence[PhraseMatch], text: TokenText) -> list[PhraseMatch]:
     """Drop each match that needs words of another sentence, if its own sentence gives the same words another value."""
     fact_matches = [(phrase, match) for phrase, match in matches if phrase.sets]
     needing_neighbours = [(phrase, match) for phrase, match in fact_matches if phrase.near]
@@ -187,7 +183,7 @@ def _is_cue(phrase: Phrase) -> bool:
     return bool(phrase.cue) and not has_facts
 
 
-def _states_facts(match: Match, chosen: Sequence[tuple[Phrase, Match]]) -> bool:
+def _states_facts(match: Match, chosen: Sequence[PhraseMatch]) -> bool:
     """Return whether the phrases that took some words state something about a cluster, and do not just hide them."""
     matching_phrases = [phrase for phrase, other in chosen if not set(other.taken).isdisjoint(match.taken)]
     for phrase in matching_phrases:

@@ -15,10 +15,7 @@ from supportable.evidence.phrases.matching import Fields, TokenText
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import VIRTUAL
 from supportable.facts.fields import FIELDS
-from supportable.language.phrases import (
-    DENIES_NEXT,
-    DENIES_PREVIOUS,
-)
+from supportable.language.phrases import DENIES_NEXT, DENIES_PREVIOUS
 
 _FINAL_NO = re.compile(r"(?im)[ \t]*[:=][ \t]*no[ \t\r]*(?:$|[.?!)](?!\S))")
 

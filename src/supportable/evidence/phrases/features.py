@@ -38,7 +38,7 @@ _NOT_YET = frozenset({"can", "could", "will", "would", "one"})
 
 
 class WordsMeaning(NamedTuple):
-    """What some words state and imply about a system, and those of them that gave nothing. `differ` has the facts of unlike nodes."""
+    """What some words state and imply about a system, and those of them that gave nothing. `node_variants` are of unlike nodes."""
 
     stated: Fields
     implied: Fields
@@ -101,12 +101,12 @@ def read_words(words: str, system: Fields, *, with_parts: bool = False) -> Words
     unread = _find_unread(matched, read_positions, system) if is_consistent and len(words) <= WORDS_MAX else {words}
     implied = {field: value for statement in statements for field, value in statement.implied.items()}
     other_things = [first for first, _ in matched.cues.get(OTHER_THING, ()) if first < end]
-    differ = next((statement.node_variants for statement in statements if statement.node_variants), ())
+    node_variants = next((statement.node_variants for statement in statements if statement.node_variants), ())
     read = frozenset(text.tokens[position].text for position in read_positions if position < end)
     return WordsMeaning(
         stated=stated,
         implied={field: value for field, value in implied.items() if field not in NODE_COUNTS},
-        node_variants=differ,
+        node_variants=node_variants,
         read=read,
         unread=frozenset(unread),
         is_one_phrase=len(matched.meaningful) == 1 and phrase_positions.issuperset(range(end)),

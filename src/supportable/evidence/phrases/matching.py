@@ -152,10 +152,10 @@ class TokenText:
             if kind in (templates.WORD, templates.EXACT):
                 if content not in (self.stems if kind == templates.WORD else self._words):
                     return False
-            elif kind in (templates.CHOICE, templates.BESIDE) and not any(
-                map(self._has_words_for, content if kind == templates.CHOICE else (content,))
-            ):
-                return False
+            elif kind in (templates.CHOICE, templates.BESIDE):
+                options = content if kind == templates.CHOICE else (content,)
+                if not any(map(self._has_words_for, options)):
+                    return False
         return True
 
     def _list_starts(self, template: templates.Template) -> Sequence[int]:

@@ -32,9 +32,8 @@ class StoredPhrases:
     def __init__(self, file: str = "phrases") -> None:
         self._file = file
         index = f"{file.removesuffix('s')}-places"
-        self._entries = CacheEntries(
-            cache_folder(os.environ), [*PARSER_FOLDERS, str(Path(__file__).parent)], [shipped.digest for shipped in SHIPPED]
-        )
+        sources = [*PARSER_FOLDERS, str(Path(__file__).parent)]
+        self._entries = CacheEntries(cache_folder(os.environ), sources, [shipped.digest for shipped in SHIPPED])
         self._loaded: dict[_Place, Phrase] = {}
         self._places: dict[str, dict[str, list[_Place]]] = self._entries.load(index)
         if self._places is None or self._entries.file(file) is None:

@@ -2,8 +2,6 @@
 
 That is the case for several of Exchange's database availability groups (DAGs), for instances of an application that differ, and for
 two topologies: a SQL Server with both a failover cluster instance and an availability group.
-
-`EvidenceRecords` are what the readers reported, file by file. `CombinedEvidence` is the result of combining them for one system.
 """
 
 from __future__ import annotations

@@ -61,9 +61,8 @@ def find_named_systems(files: FileRecords) -> list[set[str]]:
 
 def _find_files_with_os(records: EvidenceRecords) -> set[str]:
     """Return the files that state an operating system, also one that no pack knows."""
-    return EvidenceRecords(
-        [*records.about(OS_RELEASE, Observation), *records.about(OS_RELEASE, ParsedPhrase), *records.about(OS_RELEASE, UnclearInput)]
-    ).files()
+    phrases, unclear = records.about(OS_RELEASE, ParsedPhrase), records.about(OS_RELEASE, UnclearInput)
+    return EvidenceRecords([*records.about(OS_RELEASE, Observation), *phrases, *unclear]).files()
 
 
 def _join_nodes_of_clusters(groups: Sequence[set[str]], records: EvidenceRecords) -> list[set[str]]:
