@@ -8,7 +8,8 @@ from supportable.authoring.checks.flaws import NOTE
 from supportable.authoring.checks.procedure_flaws import procedure_flaws
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
-from supportable.policy.parsing.parse_procedures import parse_procedure_notes, parse_procedures
+from supportable.policy.parsing.parse_procedures import parse_procedure_notes
+from supportable.policy.parsing.parse_vocabulary import TABLES
 
 FIELD = "field: nodes.os.release, source: Acme"
 PACEMAKER = "before: {cluster.service: pacemaker}"
@@ -33,7 +34,7 @@ PACEMAKER = "before: {cluster.service: pacemaker}"
 def test_keys_decide_what_a_procedure_lacks(monkeypatch, keys, note, missing):
     text = f"procedures: [{{{FIELD}, {keys}}}]\n" + (f"procedure_notes: [{{{FIELD}, {note}}}]" if note else "")
     file, problems = parse_yaml_tree(text, "acme/vocabulary/procedures.yaml")[0], Problems()
-    procedures, notes = parse_procedures(file, problems), parse_procedure_notes(file, problems)
+    procedures, notes = TABLES["procedures"].parse(file, "procedures", problems), parse_procedure_notes(file, problems)
     monkeypatch.setattr("supportable.authoring.checks.procedure_flaws.procedures", lambda: procedures)
     monkeypatch.setattr("supportable.authoring.checks.procedure_flaws.procedure_notes", lambda: notes)
 

@@ -60,7 +60,7 @@ def state(status, *problems, node=None, gaps=(), waiting=(), needs_facts=False, 
     """Return what is read of a `Checked`."""
     assessment = SimpleNamespace(
         evaluated=Evaluated(waiting, failures=(), unknown_products=()),
-        assumed=SimpleNamespace(review=SimpleNamespace(needs_facts=needs_facts)),
+        assumed=SimpleNamespace(outcome_with_defaults=SimpleNamespace(needs_facts=needs_facts)),
         statuses=SimpleNamespace(gaps=gaps),
     )
     judgement = SimpleNamespace(deployment=cluster({}, node or {}))

@@ -18,7 +18,7 @@ from supportable.fleet.rows import answers as row_answers
 
 _ONCE_PER_FLEET = {row_answers: "build_prechecks", answers: "RowDigester", over_time: "prepare"}
 _ONCE_PER_ISSUER = {
-    issuers: "join compile_moments",
+    issuers: "join",
     levels: "join compile_moments",
     over_time: "join PackSelector",
     snapshots: "compile_moments",

@@ -11,7 +11,8 @@ from supportable.change.applying import node_views
 from supportable.evidence.plain_values import deployment_from
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
-from supportable.policy.parsing.parse_procedures import parse_procedure_notes, parse_procedures
+from supportable.policy.parsing.parse_procedures import parse_procedure_notes
+from supportable.policy.parsing.parse_vocabulary import TABLES
 from supportable.policy.tables.procedures import procedure_notes, procedures
 from supportable.upgrades.checklist import UNDESCRIBED_WORK, Checklist, make_checklist
 from supportable.upgrades.upgrade_paths import find_upgrade_path
@@ -44,6 +45,10 @@ def assert_in_order(lines, *words):
     assert places == sorted(places), text
 
 
+def parse_procedures(file, problems):
+    return TABLES["procedures"].parse(file, "procedures", problems)
+
+
 def parse(parser, text):
     problems = Problems()
     return parser(parse_yaml_tree(text, "procedures.yaml")[0], problems), problems
@@ -69,7 +74,7 @@ def test_a_pack_with_only_texts_has_them_under_do(monkeypatch):
     own, problems = parse(parse_procedures, f"procedures: [{{field: {HOSTS}, how: Stop it. Upgrade it., source: Acme}}]")
     notes, more = parse(parse_procedure_notes, f"procedure_notes: [{{field: {HOSTS}, says: Then tell us., source: Acme}}]")
     monkeypatch.setattr("supportable.upgrades.upgrade_paths.procedures", lambda: own)
-    monkeypatch.setattr("supportable.upgrades.prerequisites.procedure_notes", lambda: notes)
+    monkeypatch.setattr("supportable.policy.tables.procedures.procedure_notes", lambda: notes)
 
     way = find_upgrade_path([{HOSTS: "1"}], {HOSTS: "2"})
 
@@ -271,7 +276,7 @@ def test_so_may_guests_whose_hosts_are_replaced(start, can_migrate):
 def test_only_a_note_in_place_needs_work_to_enclose(monkeypatch, beside, work):
     entry = f"{{field: {HOSTS}, beside: {str(beside).lower()}, steps: [do: Drain it.], source: Acme}}"
     notes, problems = parse(parse_procedure_notes, f"procedure_notes: [{entry}]")
-    monkeypatch.setattr("supportable.upgrades.prerequisites.procedure_notes", lambda: notes)
+    monkeypatch.setattr("supportable.policy.tables.procedures.procedure_notes", lambda: notes)
 
     way = find_upgrade_path([{HOSTS: "1"}], {HOSTS: "2"}, new_cluster=beside)
 

@@ -173,7 +173,7 @@ def _apply(planned: Planned, path: Path, without_asking: bool) -> None:
     if not is_confirmed and sys.stdin.isatty():
         is_confirmed = terminal.read_line(f"write `{path}`? [y/N] ").strip().lower() in ("y", "yes")
     if not is_confirmed:
-        terminal.print_report(f"nothing was written to `{path}`; use `--yes` to write it")
+        terminal.print_report(f"nothing was written to `{path}`; use `--yes` to write it\n")
         return
     apply.save(edit)
     terminal.print_report(f"`{path}` was written\n")
