@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache
-from typing import Any
+from typing import Any, NamedTuple
 
 from supportable.answer.endings import Ending
 from supportable.answer.problem import Problem
@@ -25,48 +25,56 @@ from supportable.program_dates.support import Standing
 
 End = Ending | Problem
 """An end that is still to come, or one that is past."""
-_Facts = tuple[tuple[str, Any], ...]
+_MachineFacts = tuple[tuple[str, Any], ...]
 _MACHINE_FIELDS = (OS_RELEASE, DISTRIBUTION_PACKAGES)
 _APPLICATION_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, DISTRIBUTION_PACKAGE)
 
 
+class _MachineGroup(NamedTuple):
+    row_facts: dict[str, Any]
+    machine: _MachineFacts
+    rows: numpy.ndarray[Any, Any]  # For each machine, the index of its row in the batch.
+    node_names: numpy.ndarray[Any, Any]  # In the same order.
+
+
 class ProgramEnds:
-    """Judges each distinct program once for each kind of machine. `list_vendors_ends` gives the ends of an application by the packs."""
+    """Finds the ends in batches with one row per system. `list_vendors_ends` gives those that an application's vendor has set."""
 
     def __init__(self, as_of: str, list_vendors_ends: Callable[[dict[str, Any]], list[End]]) -> None:
         self._as_of, self._list_vendors_ends = as_of, list_vendors_ends
-        self._ends_of_program: dict[tuple[Program, _Facts], list[End]] = {}
+        self._ends_of_program: dict[tuple[Program, _MachineFacts], list[End]] = {}
 
-    def of_main_packages(self, batch: Any) -> Iterator[tuple[list[End], Any]]:
+    def of_main_packages(self, batch: pyarrow.RecordBatch) -> Iterator[tuple[list[End], numpy.ndarray[Any, Any]]]:
         """Yield the ends of each main application that is its distribution's package, with the indices of its rows."""
-        for application, machine, rows, _ in _group_machines(batch, _APPLICATION_FIELDS):
-            if WORKLOAD_RELEASE in application and (ends := self._list_packages_ends(application, machine)) is not None:
-                yield ends, rows
+        for group in _group_machines(batch, _APPLICATION_FIELDS):
+            ends = self._find_distribution_ends(group.row_facts, group.machine) if WORKLOAD_RELEASE in group.row_facts else None
+            if ends is not None:
+                yield ends, group.rows
 
-    def of_programs(self, batch: Any) -> Iterator[tuple[End, Any]]:
-        """Yield the ends of the programs and appliances in the column `|doubts`, with the indices of their rows."""
+    def of_programs(self, batch: pyarrow.RecordBatch) -> Iterator[tuple[End, numpy.ndarray[Any, Any]]]:
+        """Yield the ends of other programs and appliances, with their rows. They are in `DOUBTS`, the text of what fits no other column."""
         list_present = cache(_list_present_programs)
-        for row, machine, rows, names in _group_machines(batch, (DOUBTS,)):
-            for program in list_present(row.get(DOUBTS, "")):
-                key = (program._replace(node=""), machine)
+        for group in _group_machines(batch, (DOUBTS,)):
+            for program in list_present(group.row_facts.get(DOUBTS, "")):
+                key = (program._replace(node=""), group.machine)
                 if key not in self._ends_of_program:
                     self._ends_of_program[key] = self._list_ends(*key)
-                own_rows = rows[[_is_on(program, name) for name in names]] if program.node else rows
+                own_rows = group.rows[[_is_on(program, name) for name in group.node_names]] if program.node else group.rows
                 yield from ((end, own_rows) for end in self._ends_of_program[key] if len(own_rows))
 
-    def _list_ends(self, program: Program, machine: _Facts) -> list[End]:
+    def _list_ends(self, program: Program, machine: _MachineFacts) -> list[End]:
         deployment = _make_deployment({}, machine)
         sorted_programs = sort_programs([program], deployment, self._as_of)
-        if not sorted_programs.ruled:
+        if not sorted_programs.ruled:  # No vendor's rules know the release, so only the table of common programs can date it.
             return _list_dated_ends(sorted_programs.dated, deployment)
         application = dict(read_program(program))
         if WORKLOAD_RELEASE not in application:
             return []
-        ends = self._list_packages_ends(application, machine)
+        ends = self._find_distribution_ends(application, machine)
         return self._list_vendors_ends(application) if ends is None else ends
 
-    def _list_packages_ends(self, application: dict[str, Any], machine: _Facts) -> list[End] | None:
-        """Return the ends that the distribution gives its package. `None` means that the vendor's apply, also once both have passed."""
+    def _find_distribution_ends(self, application: dict[str, Any], machine: _MachineFacts) -> list[End] | None:
+        """Return the distribution's ends for its package, even if `[]`. `None`: the vendor's apply, as they do once both have passed."""
         deployment = _make_deployment(application, machine)
         dating = date_main_package(deployment, self._as_of)
         if dating is None or dating.match.origin is not Origin.DISTRIBUTION:
@@ -76,32 +84,29 @@ class ProgramEnds:
         return _list_dated_ends([dating], deployment)
 
 
-def _group_machines(batch: Any, fields: tuple[str, ...]) -> Iterator[tuple[dict[str, Any], _Facts, Any, Any]]:
-    """Group the machines of a batch by their own facts and these of their rows. Yield both, and each machine's row index and name.
-
-    A row without nodes stands for one machine of which nothing is known.
-    """
-
+def _group_machines(batch: pyarrow.RecordBatch, fields: tuple[str, ...]) -> Iterator[_MachineGroup]:
+    """Group the machines that are equal in `_MACHINE_FIELDS` and in these `fields` of their rows, so that each kind is judged once."""
     present_fields = [name for name in fields if name in batch.schema.names and batch.column(name).null_count < batch.num_rows]
     if not present_fields:
         return
+    # These get one entry per machine: first all nodes, then one machine without facts for each row that has no nodes.
     rows, columns, names = numpy.arange(batch.num_rows), {}, numpy.full(batch.num_rows, "", object)
     if NODES in batch.schema.names:
         nodes = batch.column(NODES)
-        parents = pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)
-        rows = numpy.concatenate([parents, numpy.setdiff1d(rows, parents)])
-        items = pyarrow.concat_arrays([nodes.flatten(), pyarrow.nulls(len(rows) - len(parents), nodes.type.value_type)])
-        columns = {name: pc.struct_field(items, name) for name in _MACHINE_FIELDS if items.type.get_field_index(name) >= 0}
-        names = pc.struct_field(items, "name").to_numpy(zero_copy_only=False)
+        node_rows = pc.list_parent_indices(nodes).to_numpy(zero_copy_only=False)
+        rows = numpy.concatenate([node_rows, numpy.setdiff1d(rows, node_rows)])
+        machines = pyarrow.concat_arrays([nodes.flatten(), pyarrow.nulls(len(rows) - len(node_rows), nodes.type.value_type)])
+        columns = {name: pc.struct_field(machines, name) for name in _MACHINE_FIELDS if machines.type.get_field_index(name) >= 0}
+        names = pc.struct_field(machines, "name").to_numpy(zero_copy_only=False)
     columns |= {name: batch.column(name).take(rows) for name in present_fields}
-    codes, first_rows = distinct_rows(list(columns.values()), len(rows))
-    by_code = numpy.argsort(codes, kind="stable")
-    starts = numpy.searchsorted(codes[by_code], numpy.arange(len(first_rows) + 1))
-    for code, values in enumerate(pyarrow.record_batch(columns).take(first_rows).to_pylist()):
+    group_numbers, first_members = distinct_rows(list(columns.values()), len(rows))
+    by_group = numpy.argsort(group_numbers, kind="stable")  # The members of group `n` lie between `starts[n]` and `starts[n + 1]`.
+    starts = numpy.searchsorted(group_numbers[by_group], numpy.arange(len(first_members) + 1))
+    for number, values in enumerate(pyarrow.record_batch(columns).take(first_members).to_pylist()):
         facts = {name: value for name, value in values.items() if value is not None}
         machine = tuple((name, facts.pop(name)) for name in _MACHINE_FIELDS if name in facts)
-        members = by_code[starts[code] : starts[code + 1]]
-        yield facts, machine, rows[members], names[members]
+        members = by_group[starts[number] : starts[number + 1]]
+        yield _MachineGroup(facts, machine, rows[members], names[members])
 
 
 def _list_present_programs(doubts: str) -> list[Program]:
@@ -113,7 +118,7 @@ def _is_on(program: Program, node: str | None) -> bool:
     return item_key(NODES, node or "") == item_key(NODES, program.node)
 
 
-def _make_deployment(application: Mapping[str, Any], machine: _Facts) -> Deployment:
+def _make_deployment(application: Mapping[str, Any], machine: _MachineFacts) -> Deployment:
     return deployment_of_row({KEY: "", **application, NODES: [{"name": "", **dict(machine)}]})
 
 

@@ -6,6 +6,7 @@ The search has a step from SLES 15 SP3 to SP7, but none for the stop at SP6. Tha
 from __future__ import annotations
 
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import Absence, Value
@@ -18,8 +19,13 @@ from supportable.upgrades.parts import Hop
 from supportable.verdict.deciding import FactRef
 
 
+class StepPrice(NamedTuple):
+    price: Price
+    is_per_node: bool
+
+
 def steps_for_hop(hop: Hop, leading_to: PlanStep, space: SearchSpace) -> list[PlanStep]:
-    """Return a step for each field that a hop changes, the main one first."""
+    """Return a step for each field that a hop changes, the main one first. `leading_to` is the search's step that the hop is part of."""
     return [_make_step(field, value, leading_to, space) for field, value in hop.change.items()]
 
 
@@ -36,8 +42,8 @@ def _make_step(field: str, value: Value | Absence, leading_to: PlanStep, space: 
         values=(value,),
         does=does,
         price=space.model.work[work].price.times(len(names)),
-        cost=0,
-        unmet_without=leading_to.unmet_without if field == leading_to.field else (),
+        cost=0,  # This is the search's score for a step, and the search did not choose this one.
+        unmet_without=leading_to.unmet_without if field == leading_to.field else (),  # The rules that ask for this field's change.
     )
 
 
@@ -51,18 +57,18 @@ def is_reached(owner: str | None, items: Sequence[str]) -> bool:
     return not items or owner is None or owner in items
 
 
-def price_of(step: PlanStep, procedure: Procedure | None, model: CostModel, *, beside: bool, is_cutover: bool) -> tuple[Price, bool]:
-    """Return a step's price and whether it is per node. Of the steps on a new cluster (`beside`), the cutover moves the service there."""
+def price_of(step: PlanStep, procedure: Procedure | None, model: CostModel, *, beside: bool, is_cutover: bool) -> StepPrice:
+    """Price a step. `beside`: it is done on a new cluster, built beside the old one. `is_cutover`: it moves the service there."""
     item_count = max(1, len(step.items))
-    price = Price(*(round(points / item_count) for points in step.price))
+    item_price = Price(*(round(points / item_count) for points in step.price))
     per_node = len(step.items) > 1
-    if procedure is not None and procedure.work in model.work:
+    if procedure is not None and procedure.work in model.work:  # The vendor's procedure names its own kind of work.
         price = model.work[procedure.work].price
-        is_on_all_present_nodes = not step.items and not procedure.beside
-        return price._replace(effort=price.effort * procedure.times), per_node or is_on_all_present_nodes
+        is_in_place_on_all_nodes = not step.items and not procedure.beside
+        return StepPrice(price._replace(effort=price.effort * procedure.times), per_node or is_in_place_on_all_nodes)
     if beside and not is_cutover:
-        # The new cluster serves nobody yet.
-        return price._replace(downtime=0, risk=0), per_node
+        return StepPrice(item_price._replace(downtime=0, risk=0), per_node)  # The new cluster serves nobody yet.
     if beside and step.field == OS_RELEASE:
-        return model.work["migration"].price.plus(Price(effort=step.price.effort)), False
-    return price, per_node
+        # The service moves once, whatever the number of nodes. Installing them adds only effort.
+        return StepPrice(model.work["migration"].price.plus(Price(effort=step.price.effort)), is_per_node=False)
+    return StepPrice(item_price, per_node)

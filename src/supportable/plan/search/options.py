@@ -2,6 +2,7 @@
 
 It takes three stages: collect the values that are worth trying, price those that can be reached, and keep one value of each class.
 A class has the values that every condition of the requirements treats alike, so the search need not try more than one of them.
+A fact is one field of a deployment or of an item, such as a node's operating system. Its `move` says how work can change it, if at all.
 """
 
 from __future__ import annotations
@@ -28,6 +29,7 @@ class OptionFinder:
     """Finds the options of one fact.
 
     `is_reset`: other work has wiped the fact's value, as a new operating system does with the service pack. A new value is then free.
+    Otherwise it is free if the current one is only assumed, costs a check if that is unknown, and else costs a change (`_price_values`).
     `find_unmet` returns the requirements that the unchanged deployment does not meet. It runs all packs, so it is called only if needed.
     """
 
@@ -40,19 +42,19 @@ class OptionFinder:
         self.find_unmet = find_unmet
         self.current = facts.current_value(fact_ref)
         self.move = facts.move(self.field)
-        self.allowed = facts.allow.get(self.field, ())
-        self.wanted = self.requirement_set.wanted.get(self.field, ())
+        self.allowed = facts.allow.get(self.field, ())  # The user permits only these values, if any are given.
+        self.wanted = self.requirement_set.wanted.get(self.field, ())  # The user asks for these with `--want`.
 
     def find(self) -> tuple[Option, ...]:
         """Return the options, cheapest first."""
-        is_restricted = self.fact_ref in self.facts.excluded
+        has_excluded_values = self.fact_ref in self.facts.excluded
         if self.field in LISTINGS:
-            # All that a plan can do with a listing is to check that it is complete.
-            if self.current is not None or is_restricted:
+            # All that a plan can do with a list of items, such as `nodes`, is to check that it is complete.
+            if self.current is not None or has_excluded_values:
                 return ()
             return (Option(True, self._cost_of_check()),)
         options = self._price_values()
-        if is_restricted and not self.is_reset:
+        if has_excluded_values and not self.is_reset:
             options = self._without_excluded(options)
         return self._keep_one_per_class(options)
 
@@ -62,30 +64,30 @@ class OptionFinder:
         """Return the released values that are worth trying."""
         product_releases = self._list_product_releases()
         values = self._list_named_values() if product_releases is None else product_releases
+        # An unknown fact whose default is in doubt is set to one of its usual values, and to no other.
         values = list(self.facts.exceptions.doubted.get(self.fact_ref, values))
         if product_releases is None and not self._is_only_checked():
-            # A check may find a value that only stands for others, but work must set one that exists.
+            # A check may find a value that no document names, such as an in-between version. Work must set one that exists.
             existing = (*self.facts.values_of_items(self.field), *self._list_move_targets(), *self.allowed)
-            values = [value for value in values if value in existing or not self._is_placeholder(value)]
+            values = [value for value in values if value in existing or not self._is_undocumented(value)]
         if isinstance(self.current, int):
-            if is_number_of_topic(self.field):
-                values = self._without_escapes(values)
+            if is_number_of_topic(self.field):  # An integer field named `uses.…`.
+                values = self._without_rule_dodging(values)
             if self.is_reset and self._survives_reset():
-                # The current number represents all that no document distinguishes from it.
-                values.insert(0, self.current)
+                values.insert(0, self.current)  # It represents all numbers that no document distinguishes from it.
         if self.field == WORKLOAD_RELEASE:
             # No node may go back to an earlier release.
             installed = self.facts.node_releases
             values = [value for value in values if not any(is_later(WORKLOAD_RELEASE, value, release) for release in installed)]
-        left_out = self.facts.unreleased_values(self.field) | self.facts.avoided(self.fact_ref)
+        left_out = self.facts.unreleased_values(self.field) | self.facts.avoided(self.fact_ref)  # Avoided: needless short-term releases.
         return [value for value in values if value not in left_out]
 
     def _list_product_releases(self) -> list[Value | Absence] | None:
-        """Return the values that exist for the fact's product, or `None` if no pack lists them."""
+        """Return the values that exist for the fact's product, or `None` if no pack (a vendor's rules and tables) lists them."""
         installed = self.facts.product_releases(self.fact_ref)
         products: Sequence[NumberedReleases] = ()
         if self.is_reset:
-            # Work that resets a version may change the product, so all are tried. The rules of `with_releases` select the valid ones.
+            # Work that resets a version may change the product, so all are tried. Requirements rule out those that do not fit.
             if FIELDS[self.field].kind == "version" and self.field not in self.facts.unlisted_fields:
                 products = numbered_releases(self.field)
         elif installed is not None:
@@ -97,7 +99,7 @@ class OptionFinder:
         for product in products:
             values += [release.value for release in product.releases if release.out <= self.facts.model.day]
         if installed is not None and not self.is_reset:
-            documented = [value for value in self.requirement_set.values(self.field) if not self._is_placeholder(value)]
+            documented = [value for value in self.requirement_set.values(self.field) if not self._is_undocumented(value)]
             values += [value for value in documented if is_update(installed, self.current, value)]
         for value in self.facts.values_of_items(self.field):
             # Other nodes may have another product's version: one in Azure has that of Hyper-V.
@@ -118,21 +120,21 @@ class OptionFinder:
             return ()
         return self.move.to or ()
 
-    def _without_escapes(self, values: list[Value | Absence]) -> list[Value | Absence]:
-        """Drop the numbers that an unmet rule does not list. They would only escape it, unless the user asks for them."""
+    def _without_rule_dodging(self, values: list[Value | Absence]) -> list[Value | Absence]:
+        """Drop the numbers to which an unmet rule does not apply: they dodge it instead of meeting it. Keep those the user asks for."""
         asked = (ABSENT, *self.allowed, *self.wanted)
         unmet = self.find_unmet()
 
-        def escapes_a_rule(value: Value | Absence) -> bool:
+        def dodges_a_rule(value: Value | Absence) -> bool:
             return any(requirement.leaves_out(self.field, value) for requirement in unmet)
 
-        return [value for value in values if value in asked or not escapes_a_rule(value)]
+        return [value for value in values if value in asked or not dodges_a_rule(value)]
 
     def _is_only_checked(self) -> bool:
         """Whether the plan looks up the fact's unknown value, rather than setting one."""
         return not self.is_reset and self.current is None and not self.facts.is_set_by_plan(self.fact_ref)
 
-    def _is_placeholder(self, value: Value | Absence) -> bool:
+    def _is_undocumented(self, value: Value | Absence) -> bool:
         return self.requirement_set.is_placeholder(self.field, value)
 
     def _survives_reset(self) -> bool:
@@ -164,13 +166,14 @@ class OptionFinder:
 
     def _price_checks(self) -> list[Option]:
         """Return the values that a check of the unknown fact may find."""
-        supposed = self.facts.exceptions.supposed
-        if self.field in supposed:
-            return [Option(supposed[self.field], self._cost_of_check())]
+        failing_values = self.facts.exceptions.supposed
+        if self.field in failing_values:
+            # The answer found a failure by supposing this value. Hoping that a check finds another does not resolve it.
+            return [Option(failing_values[self.field], self._cost_of_check())]
         model = self.facts.model
         families = self.facts.known_families(self.field)
         values = self._list_candidates()
-        if families:
+        if families:  # Beside nodes with RHEL, an unknown node is taken to have RHEL too.
             values = [value for value in values if release_family(self.field, value) in families]
         return [Option(value, model.cost(model.price_of_checking(self.field, value))) for value in values]
 
@@ -207,8 +210,7 @@ class OptionFinder:
         for option in sorted(options, key=self._rank):
             best.setdefault(self._class_of(option.value), option)
         if replaced is not None and self.field not in self.requirement_set.compared:
-            # A value in the class of the current one would change no outcome.
-            best.pop(self._class_of(replaced), None)
+            best.pop(self._class_of(replaced), None)  # A value in the class of the current one would change no outcome.
         return tuple(best.values())
 
     def _rank(self, option: Option) -> tuple[int, int, int]:
@@ -221,7 +223,7 @@ class OptionFinder:
 
     def _distance_to(self, value: Value | Absence) -> int:
         """Return a value's distance from the current one. A reset fact prefers its current value, or the latest update."""
-        if self.is_reset and self.field in RELEASE_SPECIFIC:
+        if self.is_reset and self.field in RELEASE_SPECIFIC:  # A service pack, a build or the like.
             return -int(value) if isinstance(value, int) else 0
         if self.is_reset and value == self.current:
             return 0

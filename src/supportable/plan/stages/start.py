@@ -1,4 +1,4 @@
-"""Finds what a plan starts from: the system as `check` sees it."""
+"""Finds what a plan starts from: the system as the command `check` judges it, and the changes that are possible for it."""
 
 from __future__ import annotations
 
@@ -27,7 +27,7 @@ from supportable.policy.engine.topics import with_unused
 
 
 class Start(NamedTuple):
-    """A judged system, the same with its assumptions (`baseline`), and the changes that are possible for it (`model`)."""
+    """A judged system, the same with usual values assumed (`baseline`), and its possible changes with their prices (`model`)."""
 
     judgement: Judgement
     in_effect: Deployment
@@ -45,14 +45,17 @@ class Start(NamedTuple):
 
 
 def find_start(shared: SharedWork, deployment: Deployment, answer: Answer | None, *, among_many: bool) -> Start:
-    """Judge a deployment on the date of the plan."""
-    request, question = shared.request, shared.question
-    model = without_false_resets(without_guessed_numbers(shared.model, deployment), deployment)
+    """Judge a deployment on the date of the plan, and fit the cost model that all plans of a run share to it."""
+    model = without_guessed_numbers(shared.model, deployment)  # Name no target that must be a multiple of an unknown number.
+    model = without_false_resets(model, deployment)  # A new operating system leaves separately installed cluster software alone.
+    # A topic is something that a system may use, such as `uses.antivirus`. One that it does not state counts as unused.
     judgement = shared.judge(with_unused(deployment, shared.topics))
-    cache = shared.shared_on(question.as_of, brief=among_many).memory
-    baseline = build_baseline(judgement, model, request.want, request.certain, memory=cache)
-    model = with_origins_reset(model, deployment, {field for failure in baseline.failures for field in failure.outcome.fields})
-    # The answer and the route are those of `check`, which is not told of unused topics.
+    cache = shared.shared_on(shared.question.as_of, brief=among_many).memory
+    baseline = build_baseline(judgement, model, shared.request.want, shared.request.certain, memory=cache)
+    # The next upgrade makes it irrelevant which release the last one came from, unless that already breaks a rule.
+    failing_fields = {field for failure in baseline.failures for field in failure.outcome.fields}
+    model = with_origins_reset(model, deployment, failing_fields)
+    # Put the stated deployment back: the answer must be that of `check`, which is not told of unused topics.
     return Start(judgement._replace(deployment=deployment), judgement.in_effect, baseline, model, among_many, answer)
 
 
@@ -61,8 +64,9 @@ def answer_with_warnings(judgement: Judgement, asides: EvidenceExtras) -> tuple[
     assessment = assessment_of(judgement)
     decision = add_details(decide(assessment, as_of=judgement.as_of), assessment, judgement)
     answer = put_into_words(decision)
+    # What the evidence holds besides the judged facts (`asides`) adds to the notes only, not to the answer.
     decision = with_extras(decision, asides, judgement.in_effect, assessment.normalised.context_for)
-    # The plan has its own words for these.
+    # The plan itself reports faults, a half-done upgrade and extended support that starts later, and says what to do.
     caveats = decision.caveats._replace(faults=(), unfinished_upgrade=None, bought_ahead=())
     remedies = (*describe_remedies(decision), decision.waiting_rule)
     return answer, tuple(note for note in list_notes(decision._replace(caveats=caveats), ()) if note not in remedies)
@@ -79,7 +83,7 @@ def refuse_disputes(judgement: Judgement, fields: Iterable[str]) -> None:
 
 
 def _list_disputes(deployment: Deployment, fields: Iterable[str]) -> Iterator[tuple[str, str, str]]:
-    """Yield each disputed field, and then each disputed listing: its name, its item (" of n1") if it has one, and the reason."""
+    """Yield each disputed field, then each disputed list (such as `nodes`): its name, its item (" of n1") if any, and the reason."""
     listings: dict[str, None] = {}
     for field in fields:
         listing = FIELDS[field].listing

@@ -1,16 +1,15 @@
 """Read a scanner's list of installed software (`installed: true` in a mapping), which has drivers and desktop tools too.
 
-A program with end dates is recorded as installed. Any other is only counted: it changes no group, and a machine has hundreds.
+A program with end dates is recorded as installed. Any other is only counted: it changes no result, and a machine has hundreds.
 """
 
 from __future__ import annotations
-
-from typing import Any
 
 from supportable.evidence.names.applications import read_application, write_program
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import map_texts, rows_by_text, text_column
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.cell_values import NO_FACTS
 from supportable.fleet.inventory.mapping.installed_software import has_dates, is_client_package, names_release
 from supportable.fleet.inventory.mapping.model import Column
@@ -19,8 +18,10 @@ from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_v
 from supportable.fleet.rows.normal_form import INVENTORY
 
 
-def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: ProgramMarks, tally: InventoryTally) -> Any:
-    """Record the programs of a column, and return it with only the names of cluster software, which are facts like any other."""
+def take_installed(
+    column: Column, array: pyarrow.Array, table: pyarrow.RecordBatch, keys: pyarrow.Array, *, marks: ProgramMarks, tally: InventoryTally
+) -> pyarrow.Array:
+    """Record the programs in `array`, a column of `table`, under their rows' `keys`. Return it with only the cluster software left."""
     texts = text_column(array)
     versions = text_column(table.column(column.version_column)) if column.version_column else None
     remaining = {}
@@ -30,10 +31,10 @@ def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: 
         # Beside a column of versions, a cell is one name, whatever commas it has.
         for name in filter(None, column.split(text) if versions is None else [text]):
             facts = column.read(name).whole
-            if facts and WORKLOAD_PRODUCT not in facts:
+            if facts and WORKLOAD_PRODUCT not in facts:  # Such as `Pacemaker`, which is read later like any other cell.
                 cluster_software.append(name)
                 continue
-            program = _find_dated(column, name, version)
+            program = _read_dated_program(column, name, version)
             tally.count_installed(column.name, name, is_dated=program is not None)
             if program:
                 programs.append(program._replace(presence=Presence.INSTALLED, column=column.name))
@@ -43,19 +44,20 @@ def take_installed(column: Column, array: Any, table: Any, keys: Any, *, marks: 
     return map_texts(texts, remaining.get)
 
 
-def _find_dated(column: Column, text: str, version: str | None) -> Program | None:
-    """Return the program of a text that ends with this version, if it has end dates."""
+def _read_dated_program(column: Column, text: str, version: str | None) -> Program | None:
+    """Return the program that a text names, or `None` if no end dates are known for it. `version` may have been appended to the text."""
     as_typed = split_version(text, version, column)
-    # The mapping may translate the name without its version.
+    # The user's mapping may define the text itself (translated, unknown or absent), with or without its version.
     mapped_text = next(filter(column.has_own_meaning, (text, as_typed.name)), None)
     cell = column.read(mapped_text or text)
     if cell.facts == NO_FACTS or is_client_package(as_typed):
-        return None
+        return None  # The text is understood to say nothing, or the package has only a database's client.
     if cell.facts is None or WORKLOAD_RELEASE not in cell.facts:
+        # No release was recognised. The table of common programs may know it (Tomcat 8.5), but the mapping's definition wins.
         return as_typed if has_dates(as_typed) and mapped_text is None else None
     if cell.has_unread and not names_release(text, cell.facts[WORKLOAD_RELEASE]):
-        return None  # The `SE` of `Visual J# 2.0 Redistributable - SE` is no Exchange Server SE.
+        return None  # Only a stray word matched: the `SE` of `Visual J# 2.0 Redistributable - SE` is no Exchange Server SE.
+    # The name is later read again without the mapping. Unless that gives the same facts, it must be rewritten.
     if cell.facts.items() <= read_application(text).items():
         return as_typed
-    # The name is read again without the mapping, so it is spelled out: `SQL Server 2012 Database Engine Services 11.4.7001.0`.
-    return write_program(cell.facts, INVENTORY)
+    return write_program(cell.facts, INVENTORY)  # `SQL Server 2012 Database Engine Services 11.4.7001.0` is such a name.
