@@ -215,7 +215,7 @@ TRAPS = {
 
 @table("stated, assumed, is_named", TRAPS)
 def test_a_trap_is_named_until_it_is_settled(stated, assumed, is_named):
-    assert ("the minor release still gets updates" in find_pitfalls(stated, stated, assumed)) == is_named
+    assert ("the minor release still gets updates" in find_pitfalls(stated, stated, assumed, in_doubt=())) == is_named
 
 
 def unread(*fields, **more):
@@ -223,7 +223,7 @@ def unread(*fields, **more):
 
 
 def half_read(field, value, **more):
-    return unread(field, might=((field, value),), **more)
+    return unread(field, possible_values=((field, value),), **more)
 
 
 SETTLED = {
@@ -246,11 +246,11 @@ SETTLED = {
 
 @table("record, stated, is_settled", SETTLED)
 def test_what_settles_unread_input(record, stated, is_settled):
-    assert list_unclear_inputs(stated._replace(unsettled=(record,))) == ([] if is_settled else [record])
+    assert list_unclear_inputs(stated._replace(unclear_inputs=(record,))) == ([] if is_settled else [record])
 
 
 def test_unread_input_gets_no_default_but_half_read_words_keep_theirs():
-    stated = with_unread_value(pair(), OS_MINOR_RELEASE)._replace(unsettled=(unread(FENCING, LINKS), half_read(SITES, True)))
+    stated = with_unread_value(pair(), OS_MINOR_RELEASE)._replace(unclear_inputs=(unread(FENCING, LINKS), half_read(SITES, True)))
 
     assert fields_without_default(stated) == {OS_MINOR_RELEASE, FENCING, LINKS}
 
@@ -269,8 +269,8 @@ DOUBTS = {
     "or bring a warning": (half_read(FENCING, False), pair(), True),
     "a warning that is given already is no doubt": (half_read(SITES, False), pair({FENCING: False}), False),
     "words about one node": (half_read(OS_RELEASE, "rhel-8", item="a"), pair(), True),
-    "what words imply counts": (unread(LINKS, might=((LINKS, 2), (SITES, True))), pair(), True),
-    "but gives way to a fact": (unread(LINKS, might=((LINKS, 2), (SITES, True))), pair({SITES: False}), False),
+    "what words imply counts": (unread(LINKS, possible_values=((LINKS, 2), (SITES, True))), pair(), True),
+    "but gives way to a fact": (unread(LINKS, possible_values=((LINKS, 2), (SITES, True))), pair({SITES: False}), False),
     "an unopened file may show the system": (unread(FENCING, obstacle=UnclearReason.UNOPENED), cluster(PACEMAKER, {}), True),
     "other doubts wait for it": (unread(FENCING), cluster(PACEMAKER, {}), False),
 }
@@ -281,7 +281,7 @@ def test_a_doubt_is_what_could_make_the_status_worse(record, stated, is_doubt):
     """It withholds a yes, and never makes or removes a finding."""
     rules = [rule(SITES, False), rule(OS_RELEASE, "rhel-9", caps="some"), rule(LINKS, 1, 2, applies=having(SITES, False))]
     plain = assess_by(rules, stated)
-    doubted = assess_by(rules, stated._replace(unsettled=(record,)))
+    doubted = assess_by(rules, stated._replace(unclear_inputs=(record,)))
 
     assert [doubt.record for doubt in doubted.doubts] == ([record] if is_doubt else [])
     assert decide_status(doubted) == ("open" if is_doubt and decide_status(plain) == "supported" else decide_status(plain))
@@ -291,7 +291,7 @@ def test_a_doubt_is_what_could_make_the_status_worse(record, stated, is_doubt):
 
 def test_harmless_words_hide_no_later_ones():
     harmless, harmful = half_read(SITES, False), half_read(SITES, True)
-    assessment = assess_by([rule(SITES, False)], pair()._replace(unsettled=(harmless, harmful)))
+    assessment = assess_by([rule(SITES, False)], pair()._replace(unclear_inputs=(harmless, harmful)))
 
     assert [doubt.record for doubt in assessment.doubts] == [harmful]
     assert (decide_status(assess_by([rule(SITES, False)], pair())), decide_status(assessment)) == ("supported", "open")

@@ -10,7 +10,7 @@ from pathlib import Path
 import pytest
 
 from evidence_samples import PCS_STATUS, SQL_SERVER
-from supportable.evidence.archives import members, tars, zips
+from supportable.evidence.archives import members
 from supportable.evidence.opening import walking
 from supportable.evidence.read import read_evidence, read_files
 
@@ -57,7 +57,7 @@ def test_relevant_files_have_a_limit_too(tmp_path, monkeypatch):
 @pytest.mark.parametrize("kind", KINDS)
 def test_only_the_beginning_of_an_oversized_log_is_read(kind, tmp_path, monkeypatch):
     """Oversized files in other formats are skipped, because their end could contradict their beginning."""
-    for module in (walking, tars, zips):
+    for module in (walking, members):
         monkeypatch.setattr(module, "FILE_BYTES_MAX", 300_000)
     rest = b"2026-03-03 09:00:00.00 Logon       Login succeeded.\n" * 6000
     found = read_evidence(

@@ -12,7 +12,7 @@ from pathlib import Path
 
 import pytest
 import yaml
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from html_page import Page
@@ -20,6 +20,7 @@ from schema_checks import validator
 from shipped import CACHE
 from supportable.cli import main
 from supportable.formatting.mermaid import mermaid_label
+from supportable.formatting.words import printable
 from supportable.plan import make
 from supportable.plan.output.details import build_details
 from supportable.plan.output.path_pictures import OUT, Row, lay_out_rollout
@@ -261,12 +262,14 @@ def test_every_line_of_the_diagram_is_valid_mermaid(name, full):
 
 @settings(max_examples=30)
 @given(st.text(max_size=30))
+@example("\xa0\x1b")
 def test_a_label_shows_its_text_and_nothing_else(text):
     """Any text gives a valid label that decodes to the same text, with control characters escaped."""
     made = mermaid_label([text])
     assert re.fullmatch(_LABEL, made)
     shown = html.unescape(re.sub(r"#(\d+);", r"&#\1;", made[1:-1])).removeprefix("\u200b")
-    assert shown == "".join(char if char.isprintable() else char.encode("unicode_escape").decode() for char in text)
+    assert shown == printable(text)
+    assert not re.search(r"[\x00-\x1f\x7f-\x9f]", shown)
 
 
 def spans_of(row: Row) -> list[tuple[float, float]]:
