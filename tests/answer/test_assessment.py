@@ -88,11 +88,11 @@ def test_support_lasts_until_the_first_end_date_and_no_longer():
 def test_a_failure_names_facts_for_which_its_rule_is_false(facts, found, status):
     """A plan starts from these facts, however the failure was found."""
     assessment, _ = assessed(facts)
-    failure = next(failure for failure in assessment.failures if failure.found is found)
+    failure = next(failure for failure in assessment.failures if failure.basis is found)
     context = assessment.normalised.context_for(failure.fails_in or assessment.stated)
 
     assert decide_status(assessment) == status
-    assert (failure.judged.clause.id, CODE_FALSE) in {(outcome.clause.id, outcome.code) for outcome in context.run(context.known)}
+    assert (failure.outcome.clause.id, CODE_FALSE) in {(outcome.clause.id, outcome.code) for outcome in context.run(context.known)}
 
 
 def test_a_decision_has_all_rows_with_their_ends():

@@ -53,7 +53,7 @@ CANDIDATES = {
 def test_of_one_candidate_only_what_all_share_is_known(a, b, status, expiry, is_compared):
     for whole in in_both_orders(combine_candidates, a, b):
         assert (whole.status, whole.expiry) == (status, expiry)
-        assert isinstance(whole.point, Comparison) == is_compared
+        assert isinstance(whole.headline_subject, Comparison) == is_compared
 
 
 def test_a_third_candidate_counts():
@@ -77,8 +77,8 @@ def test_a_release_that_may_have_ended_for_one_candidate_is_not_fine():
 def test_of_several_systems_the_worst_decides_and_is_named():
     for worse, better in combinations([LOST, FAULTY, MAYBE_ENDED, UNCOVERED, ASKING, GOOD], 2):
         for whole in in_both_orders(combine_systems, worse, better):
-            assert (whole.status, whole.point, whole.supporting) == (worse.status, WorstSystems(("a",)), ())
-            assert whole.findings == worse.problems + better.problems
+            assert (whole.status, whole.headline_subject, whole.supporting) == (worse.status, WorstSystems(("a",)), ())
+            assert whole.problems == worse.problems + better.problems
             assert bool(whole.assumed) == (worse is not LOST)
 
 

@@ -60,7 +60,7 @@ def test_what_can_fail_no_rule_costs_nothing(text, record):
 
 def test_a_record_is_stored_with_its_deployment():
     deployment = read(PACEMAKER, half_read(FENCING, False))
-    assert restore_snapshot(json.loads(json.dumps(snapshot_of(deployment)))).unclear_inputs == deployment.unsettled
+    assert restore_snapshot(json.loads(json.dumps(snapshot_of(deployment)))).unclear_inputs == deployment.unclear_inputs
 
 
 def test_no_default_stands_in_for_a_value_that_was_not_recognised():

@@ -119,7 +119,7 @@ def test_no_system_is_replaced_to_gain_a_few_days(system, release, changed):
     """AlmaLinux 8 ends twelve days before MariaDB 12.3."""
     planned = system(GALERA % (release, "AlmaLinux 8")).plan()
     assert {done.step.field for phase in planned.advice.phases for done in phase.steps} == changed
-    assert not planned.plan.first and planned.advice.expires.day.startswith("2029-05")
+    assert not planned.plan.identity_checks and planned.advice.expires.day.startswith("2029-05")
 
 
 @pytest.mark.system("makes a long plan")

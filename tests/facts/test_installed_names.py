@@ -19,7 +19,7 @@ def test_a_longer_name_states_the_same_as_its_product():
         ending = "for Linux 8.10" if of_product(product).kind.single else "Host Service 8.10 (64-bit)"
         short, longer = listing(product.name), listing(f"{product.name} {ending}")
         assert (longer.values, components_of(longer)) == (short.values, components_of(short)), product.name
-        assert [f"{product.name} 8.10" in words.text for words in longer.words] == [True], product.name
+        assert [f"{product.name} 8.10" in words.meaning for words in longer.parsed_phrases] == [True], product.name
 
 
 @pytest.mark.parametrize(
@@ -40,13 +40,13 @@ def test_any_other_name_is_listed_as_it_is(name):
     deployment = listing(name)
 
     assert [component.product for component in components_of(deployment)] == [name]
-    assert all(words.fields for words in deployment.words)
+    assert all(words.values for words in deployment.parsed_phrases)
 
 
 def test_a_near_miss_of_a_product_with_rules_is_a_question_that_a_kind_answers():
     """A typo must not let a system pass the product's rules."""
-    assert [(words.text, words.fields) for words in listing("DataKeper").words] == [("SIOS DataKeeper", ())]
-    assert listing({"product": "DataKeper", "kind": "software"}).words == ()
+    assert [(words.meaning, words.values) for words in listing("DataKeper").parsed_phrases] == [("SIOS DataKeeper", ())]
+    assert listing({"product": "DataKeper", "kind": "software"}).parsed_phrases == ()
 
 
 def test_parts_of_one_product_are_one_component():

@@ -31,7 +31,7 @@ def test_the_ranking_counts_the_deployments_it_fixes(found):
         assert (step.lifted_so_far, step.steps) == (lifted(found, done), len(done))
         assert step.lifts > 0
 
-    ways = [liftable for liftable in found if liftable.ways]
+    ways = [liftable for liftable in found if liftable.solutions]
     assert lifted(found, done) == sum(way.deployments for way in ways)
     assert points == sum(way.deployments * way.cost for way in ways)
 
@@ -53,7 +53,7 @@ def test_each_plan_is_listed_with_the_number_of_deployments_it_fixes(found):
     """Each complete set of changes appears once, largest number first."""
     ranked_plans = ChangeRanker(found).alone()
 
-    assert {frozenset(changes) for changes, _ in ranked_plans} == {way for liftable in found for way in liftable.ways}
+    assert {frozenset(changes) for changes, _ in ranked_plans} == {way for liftable in found for way in liftable.solutions}
     assert all(count == lifted(found, set(changes)) for changes, count in ranked_plans)
     assert [count for _, count in ranked_plans] == sorted((count for _, count in ranked_plans), reverse=True)
 

@@ -260,7 +260,7 @@ def test_a_plan_asks_for_no_known_fact_and_reports_missing_documents(cases):
     for name, _, _, planned, known in cases:
         plan_summary = summary_of(planned)
         nodes = [node.values for node in known.listing("nodes").items]
-        assert plan_summary.questions or not planned.plan.first, name
+        assert plan_summary.questions or not planned.plan.identity_checks, name
         for open_question in plan_summary.questions:
             stated = (field in known.values or (nodes and all(field in node for node in nodes)) for field in open_question.fields)
             assert not all(stated), (name, open_question.text)
@@ -273,7 +273,7 @@ def test_a_plan_asks_for_no_known_fact_and_reports_missing_documents(cases):
 
 def test_a_plan_for_a_system_with_problems_has_a_step(cases):
     """An assumption alone never resolves a problem that `check` reports."""
-    solved = [case for case in cases if case.planned.plan.ways and case.planned.advice.before.status == "not-supported"]
+    solved = [case for case in cases if case.planned.plan.solutions and case.planned.advice.before.status == "not-supported"]
 
     assert solved
     assert [case.name for case in solved if not case.planned.advice.phases] == []

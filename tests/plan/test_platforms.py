@@ -30,7 +30,7 @@ def test_an_upgrade_beyond_the_last_guide_cures_no_fault(release, want):
 
 def test_another_platform_cures_no_fault():
     planned = plan(INSTANCE.replace("nodes: 2", "nodes: 6") + "platform: vSphere 8.0 U3")
-    assert not planned.plan.ways and "Reduce the cluster to five nodes" in make.render(planned, "text")
+    assert not planned.plan.solutions and "Reduce the cluster to five nodes" in make.render(planned, "text")
 
 
 def test_the_last_guide_gives_a_warning_and_never_a_status():

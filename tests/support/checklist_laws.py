@@ -74,7 +74,7 @@ def unsafe_to_follow(planned):
                 yield f"the move of step {move[0][1].label} retires the old nodes twice"
     for done, words, _ in list_steps(planned):
         is_rolling = done.reinstalls or (done.procedure is not None and done.procedure.rolling)
-        if is_rolling and not planned.advice.machine and not has_part(words, [done], WorkPhase.WAIT):
+        if is_rolling and not planned.advice.is_single_machine and not has_part(words, [done], WorkPhase.WAIT):
             yield f"step {words.label} does not say what to wait for"
 
 

@@ -35,7 +35,7 @@ def other_problem_in_headline(answer):
     if not reason.startswith(first.brief_text):
         yield f"the headline is not about `{first.text}`: {answer.headline}"
     named = {issuer for issuer in answer.involved if issuer_name(issuer) in verdict}
-    if first.issuer not in named or not named <= {problem.issuer for problem in answer.problems[0]}:
+    if first.issuer not in named or not named <= {problem.issuer for problem in answer.problem_groups[0]}:
         yield f"the vendor of `{first.text}` is not the one in: {answer.headline}"
     label, printed = next(entry for entry in list_entries(answer) if entry[0] != "Now")
     if not (first.fix if label == "Fix" else f"{first.text.rstrip('.')}, unless {first.unless}.").startswith(printed.rstrip(".")):
@@ -56,7 +56,7 @@ def limited_hosts_before_guest(answer):
 def fixes_without_problem(answer):
     """A fix follows its problem, or else the headline."""
     labels = [label for label, _ in list_entries(answer)]
-    if len(answer.problems) > 1 and labels[:2] == ["Now", "Fix"]:
+    if len(answer.problem_groups) > 1 and labels[:2] == ["Now", "Fix"]:
         yield "a fix stands below `Now`"
 
 

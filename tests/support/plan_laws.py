@@ -28,7 +28,7 @@ def steps_of(planned):
 def uncured_problems(answer, planned):
     """The last step leaves no problem, or the plan says what stands in the way."""
     summary = summary_of(planned)
-    if planned.plan.ways:
+    if planned.plan.solutions:
         admitted = " ".join(obstacle.text for obstacle in summary.obstacles)
         known = {problem.clause for problem in answer.findings}
         for problem in planned.advice.last.findings:
@@ -82,7 +82,7 @@ def missing_precautions(answer, planned):
         so_far += step.instructions
         if not done.changes_release:
             continue
-        is_on_one_machine = done.program.is_alone if done.program else planned.advice.machine
+        is_on_one_machine = done.program.is_alone if done.program else planned.advice.is_single_machine
         if (BACK_UP_MACHINE if is_on_one_machine else BACK_UP) not in (so_far if done.beside else step.how):
             yield f"no backup: {step.title}"
         source = done.procedure and done.procedure.source
@@ -117,7 +117,7 @@ def other_routes(answer, planned):
     """The plan installs a release that `check` names, and on a new cluster only if `check` names one."""
     steps = steps_of(planned)
     named = [target for due in answer.next_steps for target in due.targets]
-    may_rebuild = any(target.method is Method.NEW_CLUSTER or target.also for target in named)
+    may_rebuild = any(target.method is Method.NEW_CLUSTER or target.further_work for target in named)
     if not steps:
         return
     # Without the cluster software, `check` cannot tell which targets the rules cover.
@@ -169,7 +169,7 @@ def mixed_results(answer, planned):
     """A plan does not end in the middle of a rolling upgrade, and a new cluster has one system."""
     result = planned.advice.phases[-1].result if planned.advice.phases else planned.advice.start
     is_built = any(done.beside for done in steps_of(planned))
-    if planned.plan.ways and nodes_differ_in(result, OS_RELEASE) and (is_built or result.values.get(ROLLING_UPGRADE) == OS_LAYER):
+    if planned.plan.solutions and nodes_differ_in(result, OS_RELEASE) and (is_built or result.values.get(ROLLING_UPGRADE) == OS_LAYER):
         yield "the nodes end on different systems"
 
 

@@ -81,7 +81,7 @@ def _exists(field, node, planned):
     if field == CUMULATIVE_UPDATE and (builds := builds_by_release().get(node[WORKLOAD_RELEASE])):
         return value <= (builds.first_with_newest(field).named_level(field) or 0)
     if FIELDS[field].kind == "name":
-        return value in FIELDS[field].values and planned.model.released.get(field, {}).get(value, "") <= planned.as_of
+        return value in FIELDS[field].values and planned.model.release_dates.get(field, {}).get(value, "") <= planned.as_of
     return True
 
 

@@ -46,7 +46,7 @@ def list_cases():
 
 
 def list_facts(advice):
-    return {words.text for words in advice.judgement.deployment.words if words.fields}
+    return {words.meaning for words in advice.judgement.deployment.parsed_phrases if words.values}
 
 
 def find_violations(system, clause):

@@ -68,7 +68,7 @@ def test_unknown_applicability_alone_is_not_a_level():
     made = verdict(pack(clause(0, "requirement", MSCS, Always(TRUE), "worst")), NOTHING_KNOWN)
 
     assert made.applies and not made.decided and made.level is None
-    assert [slot[0] for slot in made.deciding.slots] == ["cluster.service"]
+    assert [slot[0] for slot in made.deciding.fact_refs] == ["cluster.service"]
 
 
 def test_a_requirement_that_cannot_fail_does_not_lower_the_worst_level():
@@ -158,7 +158,7 @@ def test_without_known_nodes_both_the_list_and_their_facts_are_asked_for():
     """The list of nodes alone decides nothing, so the deciding set also has the fact for each node."""
     made = verdict(pack(clause(0, "requirement", MSCS, Every("nodes", Is("nodes.domain_role", ("member-server",))), "worst")))
 
-    assert made.deciding.slots == (("nodes.domain_role", "each of the nodes"), ("nodes", None))
+    assert made.deciding.fact_refs == (("nodes.domain_role", "each of the nodes"), ("nodes", None))
     assert made.deciding.smallest
 
 
@@ -178,7 +178,7 @@ def test_a_clause_that_may_fail_is_distinguished_from_one_that_cannot():
     scoped = clause(1, "requirement", Present("hardware.vendor"), Is("hardware.model", ("good",)), "worst")
     made = verdict(pack(scoped, surely))
 
-    assert set(made.deciding.slots) == {("hardware.vendor", None), ("hardware.model", None), ("cluster.name", None)}
+    assert set(made.deciding.fact_refs) == {("hardware.vendor", None), ("hardware.model", None), ("cluster.name", None)}
     assert made.deciding.smallest and made.deciding.decides
 
 
@@ -190,7 +190,7 @@ def test_an_unlisted_value_hides_no_fact_of_another_node():
         deployment = deployment_of("d", dict(ON_MSCS.facts), {"nodes": nodes})
         made = verdict(pack(clause(0, "requirement", MSCS, Every("nodes", InMatrix("d1.parts")), "worst"), matrices=(table,)), deployment)
 
-        assert made.deciding.slots == tuple(("nodes.virtual", name) for name in names)
+        assert made.deciding.fact_refs == tuple(("nodes.virtual", name) for name in names)
         assert made.deciding.left_open == ("d1.c0",)
 
 
@@ -200,6 +200,6 @@ def test_a_permanently_unknown_clause_hides_no_other():
     fencing = clause(1, "requirement", MSCS, Is("cluster.fencing_enabled", (True,)), "worst")
     made = verdict(pack(always_open, fencing))
 
-    assert made.deciding.slots == (("cluster.fencing_enabled", None),)
+    assert made.deciding.fact_refs == (("cluster.fencing_enabled", None),)
     assert made.deciding.left_open == ("d1.c0",)
-    assert verdict(pack(always_open)).deciding.slots == ()
+    assert verdict(pack(always_open)).deciding.fact_refs == ()

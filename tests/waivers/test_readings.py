@@ -136,15 +136,15 @@ def test_a_scope_change_that_activates_a_stricter_clause_is_not_proposed():
     alone = judged(later, earlier._replace(requires=Present("cluster.service")), facts=FACTS)
     yielding = judged(later, earlier._replace(yields_to=(YieldsTo(later.id, "later-document", "so"),)), facts=FACTS)
 
-    assert [reading.part for reading in alone.blocking[0].readings] == ["requires", "applies", "waived"]
-    assert [reading.part for reading in yielding.blocking[0].readings] == ["requires", "waived"]
+    assert [reading.part for reading in alone.blocking[0].changes] == ["requires", "applies", "waived"]
+    assert [reading.part for reading in yielding.blocking[0].changes] == ["requires", "waived"]
 
 
 def test_a_change_that_leaves_no_applicable_document_is_not_proposed():
     """Narrowing the only requirement until it does not apply would leave the deployment uncovered."""
     only = clause(0, "requirement", Is("cluster.service", ("mscs", "veritas-cluster-server")), Is("workload.service_pack", (2,)), "worst")
 
-    assert [reading.part for reading in judged(only, facts=FACTS).blocking[0].readings] == ["requires", "waived"]
+    assert [reading.part for reading in judged(only, facts=FACTS).blocking[0].changes] == ["requires", "waived"]
 
 
 def test_the_nearest_row_is_widened_first_and_a_table_change_applies_to_all_its_clauses():
@@ -157,14 +157,14 @@ def test_the_nearest_row_is_widened_first_and_a_table_change_applies_to_all_its_
     asks = [clause(number, "requirement", SERVICE, InMatrix("top"), "worst") for number in range(2)]
     point = judged(*asks, facts=FACTS, matrices=(table,))
 
-    first, second, third, *_ = point.blocking[0].readings
+    first, second, third, *_ = point.blocking[0].changes
     assert [(reading.edits[0].kind, reading.edits[0].row) for reading in (first, second, third)] == [
         ("cell", "near"),
         ("cell", "far"),
         ("row", "near"),
     ]
     assert first.also == (asks[1].id,)
-    assert [reading.clause.id for reading in point.together] == [asks[0].id]
+    assert [reading.clause.id for reading in point.smallest_change_set] == [asks[0].id]
 
 
 def test_an_unknown_requirement_is_listed_for_checking_and_has_no_readings():
@@ -184,8 +184,8 @@ def test_a_bound_is_moved_just_past_the_fact_and_once_for_all_machines():
     """A numeric bound moves to the fact's value; for an absent fact, `none` is allowed instead."""
     asks = clause(0, "requirement", SERVICE, Order("workload.service_pack", "above", 2), "worst")
 
-    moved = judged(asks, facts=FACTS).blocking[0].readings[0]
-    none = judged(asks, facts={**FACTS, "workload.service_pack": Absent()}).blocking[0].readings[0]
+    moved = judged(asks, facts=FACTS).blocking[0].changes[0]
+    none = judged(asks, facts={**FACTS, "workload.service_pack": Absent()}).blocking[0].changes[0]
 
     assert moved.clause.requires == Order("workload.service_pack", "at_least", 1)
     assert moved.edits[0].kind == "bound"
@@ -217,5 +217,5 @@ def test_every_blocking_clause_needs_its_own_change():
     point = judged(*asks, facts=FACTS)
 
     assert [blocker.finding.clause.id for blocker in point.blocking] == [blocker.id for blocker in asks]
-    assert all(reading.also == () for blocker in point.blocking for reading in blocker.readings)
-    assert [reading.clause.id for reading in point.together] == [reading.id for reading in asks]
+    assert all(reading.also == () for blocker in point.blocking for reading in blocker.changes)
+    assert [reading.clause.id for reading in point.smallest_change_set] == [reading.id for reading in asks]

@@ -138,7 +138,7 @@ def test_columns_agree_with_single_deployments():
 
     def drawn(definition, listing):
         facts = {}
-        for field, value in (*definition.says, *(setting for case in definition.cases for setting in case)):
+        for field, value in (*definition.values_if_used, *(setting for case in definition.cases for setting in case)):
             others = {"boolean": [True, False], "integer": [0, 2]}.get(FIELDS[field].kind) or [ABSENT, FIELDS[field].values[0]]
             chosen = random.choice([None, None, *others, *([] if isinstance(value, TopicValue) else [value] * 2)])
             if FIELDS[field].listing == listing and chosen is not None:

@@ -92,7 +92,7 @@ def test_what_the_headline_says_is_said_once(typical):
         said, shown = answer.in_headline, short(answer._replace(notes=()), 10_000)
         once = [question.text.partition("? ")[0] for question in answer.questions if question.fields == said.question]
         once += answer.not_covered[len(answer.uncovered_products) : said.gaps]
-        if answer.problems and list_problems(answer)[0][0].clause == said.problem:
+        if answer.problem_groups and list_problems(answer)[0][0].clause == said.problem:
             once.append(answer.findings[0].brief_text)
         assert [words for words in once if shown.count(words) != 1] == [], shown
         assert said.gaps < len(answer.not_covered) or "  Open  " not in shown

@@ -10,7 +10,7 @@ WINDOWS = "Windows Server 2022 cluster"
 
 
 def list_unread(deployment):
-    return [words.words for words in deployment.words if not words.text]
+    return [words.typed for words in deployment.parsed_phrases if not words.meaning]
 
 
 @pytest.mark.parametrize(

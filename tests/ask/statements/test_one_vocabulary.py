@@ -29,7 +29,7 @@ DAG = "workload: {release: Exchange SE, topology: DAG}\nnodes: 2\nos: Windows Se
 
 def unread(deployment):
     """Return the words that gave no fact."""
-    return [words.words for words in deployment.words if not words.fields]
+    return [words.typed for words in deployment.parsed_phrases if not words.values]
 
 
 def checked(text):

@@ -60,7 +60,7 @@ def test_the_gaps_in_the_built_in_policies_are_found(shipped):
     assert ("no one troubleshoots", "no", ("kb810986.help-with-exchange-issues",)) in found
     pointing = [clause.id for gap in find_gaps(packs(documents=("KB810987",))).gaps for clause in gap.gap.clauses]
     assert "kb810987.ask-the-hardware-vendor-first" in pointing
-    assert shipped.combinations == shipped.of and shipped.groups > 3
+    assert shipped.combinations == shipped.total_combinations and shipped.groups > 3
 
 
 def test_every_gap_is_reported_once(shipped):

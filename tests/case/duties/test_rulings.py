@@ -285,7 +285,7 @@ def ledger_after(entries):
 def test_a_reported_result_counts_unless_a_user_set_a_goal(entries, reproduction, without):
     state = ledger_after(entries).state
 
-    assert (state.reproduction, state.without) == (reproduction, without)
+    assert (state.reproduction, state.test_without) == (reproduction, without)
 
 
 FAILED = record("effort", effort="restart", outcome="not-resolved")

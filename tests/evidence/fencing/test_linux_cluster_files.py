@@ -122,7 +122,7 @@ def test_a_device_is_visible_below_its_node_and_after_a_bullet():
     by_node = f'<crm_mon><summary/><nodes><node name="a" type="member">{device}</node></nodes><resources/></crm_mon>'
     bullets = (FOLDER / "hana-status" / "crm_mon.txt").read_text() + "  \u2022  f (stonith:fence_xvm): Started n1\n"
 
-    assert [read_text(text).unsettled for text in (by_node, bullets)] == [(), ()]
+    assert [read_text(text).unclear_inputs for text in (by_node, bullets)] == [(), ()]
 
 
 def test_a_timeout_of_zero_breaks_only_its_own_rule_so_that_one_waiver_is_enough(tmp_path):

@@ -29,7 +29,7 @@ def written(text: str):
 
 def facts_of(text: str) -> dict:
     deployment = written(text)
-    assert all(words.fields for words in deployment.words), text
+    assert all(words.values for words in deployment.parsed_phrases), text
     return {**deployment.values, **{name: value for node in deployment.listing("nodes").items for name, value in node.values.items()}}
 
 

@@ -29,7 +29,7 @@ def test_an_archive_inside_an_archive_is_named_with_the_reason():
     answer = check(Path(__file__).parents[2] / "inputs" / "unopened" / "nested.zip")
     assert answer.status == "open"
     assert "shop1.zip` was skipped (a zip archive inside an archive" in answer.headline
-    assert not any("fenc" in assumption.if_so for assumption in answer.assumed)
+    assert not any("fenc" in assumption.condition for assumption in answer.assumed)
 
 
 @pytest.mark.parametrize(

@@ -36,7 +36,7 @@ def test_single_deciding_facts_match_the_search_for_each_row(pack, fleet):
         if not search.decides(()):
             expected.update({field for field, _ in search.unknown if search.decides_alone(field)})
 
-    alone = judging.undecided.alone()
+    alone = judging.undecided.count_deciding_fields()
 
     assert alone.rows == len(undecided)
     assert alone.fields == expected
@@ -71,7 +71,7 @@ def test_patterns_beyond_the_limit_are_counted(monkeypatch):
     numbers = [number for row in rows for number in row.column("pattern").to_pylist()]
 
     assert numbers.count(-2) > 0
-    assert judging.undecided.alone().rows == numbers.count(0)
+    assert judging.undecided.count_deciding_fields().rows == numbers.count(0)
 
 
 def test_an_example_row_holds_only_what_the_clauses_read():

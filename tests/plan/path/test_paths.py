@@ -119,7 +119,7 @@ def test_no_rollout_breaks_a_rule(drawn):
     for step in path.steps:
         made = step.after.deployment
         listings = {name: (tuple(item.values for item in found.items), found.complete) for name, found in made.listings.items()}
-        assert not tasks.rule_numbers & set(space.blocking(made.values, listings))
+        assert not tasks.rule_numbers & set(space.list_unmet(made.values, listings))
     assert path.blocked or path.stages or path.end == path.start
     assert all(block.rule.number in tasks.rule_numbers and block.by for block in path.blocked)
 

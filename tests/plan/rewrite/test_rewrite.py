@@ -401,7 +401,11 @@ def test_json_stays_json_with_its_indentation():
         ("a: b", FieldEdit("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
         ("- a", FieldEdit("cluster.service", None, "mscs"), "d.yaml: not a deployment file"),
         ("cluster: {service: mscs, service: mscs}", FieldEdit("cluster.version", None, "5.2"), "d.yaml:1:26: duplicate key `service`"),
-        ("cluster: {service: mscs}\ncluster.service: x", FieldEdit("cluster.service", None, ABSENT), "d.yaml:2:1: `cluster.service` is set ",),
+        (
+            "cluster: {service: mscs}\ncluster.service: x",
+            FieldEdit("cluster.service", None, ABSENT),
+            "d.yaml:2:1: `cluster.service` is set ",
+        ),
         ("cluster: {service: [mscs]}", FieldEdit("cluster.service", None, ABSENT), "d.yaml:1:20: `cluster.service` takes one value"),
         ("nodes: [{name: A}]", FieldEdit("nodes.virtual", "B", True), "d.yaml:1:8: `B` is not in `nodes`"),
         ("deployment: a", FieldEdit("nodes.virtual", "B", True), "d.yaml: `B` is not in `nodes`"),

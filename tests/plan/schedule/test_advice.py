@@ -90,7 +90,7 @@ def test_a_plan_lasts_as_long_as_requested_or_as_long_as_possible(planned, part)
     for seed in part.of(range(SYSTEMS), one_in=5):
         made = planned(seed)
         last = made.advice.last
-        if not made.plan.ways or last.until is None or last.until >= made.until:
+        if not made.plan.solutions or last.until is None or last.until >= made.until:
             continue
         short += 1
         more = planned(seed, add_days(last.until, GAIN_DAYS)).advice.last
@@ -102,7 +102,7 @@ def test_a_plan_makes_only_required_changes_and_guesses_nothing(planned, part):
     """Every change of a known fact is required by a clause; open facts become questions, and no step guesses a value."""
     changes = 0
     for seed in part.of(range(SYSTEMS), one_in=5):
-        for way in planned(seed).plan.ways:
+        for way in planned(seed).plan.solutions:
             for step in way.steps:
                 assert step.kind != "look", (random_deployment(seed), step.field)
                 assert step.kind != "change" or step.unmet_without, (random_deployment(seed), step.field)
@@ -115,7 +115,7 @@ def test_missing_facts_have_usual_values_after_a_plan(planned, part):
     """A fact that is neither stated nor set by a step has a default value, or one that the documents require."""
     counted = 0
     for seed in part.of(range(SYSTEMS), one_in=5):
-        for way in planned(seed).plan.ways:
+        for way in planned(seed).plan.solutions:
             worked = {(step.field, owner) for step in way.steps for owner, _ in step.old}
             for slot in way.choice.keys() - worked:
                 entries = [entry for entry in defaults() if slot[0] in entry.values]
@@ -137,7 +137,7 @@ def test_the_text_of_a_plan_fits_on_one_screen(planned, part):
         wrappable = [line for line in lines if not line.lstrip().removeprefix("Guide").lstrip().startswith("https://")]
         assert len(lines) <= 48 + 7 * further + 12 * moves and max(map(len, wrappable)) <= 100, random_deployment(seed)
         steps = [number for number, line in enumerate(lines) if line.startswith("  1. ")]
-        assert bool(steps) is bool(planned(seed).plan.ways), random_deployment(seed)
+        assert bool(steps) is bool(planned(seed).plan.solutions), random_deployment(seed)
         if planned(seed).advice.short_time:
             # Extended support is then the first thing to do, and only it may delay the steps.
             start = next(number for number, line in enumerate(lines) if line.startswith("Time is short"))
@@ -150,7 +150,7 @@ def test_a_system_has_no_known_failure_after_its_plan(planned, part):
     """After all steps, no known fact fails: the answer is supported, or depends on a question."""
     for seed in part.of(range(SYSTEMS), one_in=5):
         made = planned(seed)
-        if made.plan.ways:
+        if made.plan.solutions:
             assert made.advice.last.status not in ("limited", "not-supported"), random_deployment(seed)
         else:
             assert made.plan.met or made.plan.first or made.plan.core, random_deployment(seed)

@@ -66,7 +66,7 @@ RELEASES = {
 
 @table("releases, day", RELEASES)
 def test_the_last_day_of_releases(releases, day):
-    assert finder().last(running(*releases)).day == day
+    assert finder().find_last_day(running(*releases)).day == day
 
 
 COMING_RULES = {
@@ -82,26 +82,28 @@ COMING_RULES = {
 @table("coming, values, options, counts", COMING_RULES)
 def test_a_result_holds_until_the_day_before_a_new_rule(coming, values, options, counts):
     waiting_already = rule(OS_MINOR_RELEASE, 4)
-    last = finder(coming, waiting_already, **options).last(running("rhel-9", **values))
+    last = finder(coming, waiting_already, **options).find_last_day(running("rhel-9", **values))
 
-    assert (last.day, [unmet.clause.id for unmet in last.then]) == (("2028-12-31", [FENCING]) if counts else ("2030-06-30", ["life"]))
+    assert (last.day, [unmet.clause.id for unmet in last.unmet_afterwards]) == (
+        ("2028-12-31", [FENCING]) if counts else ("2030-06-30", ["life"])
+    )
 
 
 def test_one_finder_keeps_different_questions_apart():
     days, system = finder(COMING_RULE), running("rhel-8", **{FENCING: False})
 
-    assert days.last(system).day == "2028-06-30"
-    assert days.last(system, only=[FENCING]).day == days.last(system, unnamed=[OS_RELEASE]).day == "2028-12-31"
-    assert days.last(system, only=[]).day is None
-    assert days.last(running("rhel-9", **{FENCING: False})).day == "2028-12-31"
-    assert days.last(running("rhel-9", **{FENCING: True})).day == "2030-06-30"
+    assert days.find_last_day(system).day == "2028-06-30"
+    assert days.find_last_day(system, only=[FENCING]).day == days.find_last_day(system, unnamed=[OS_RELEASE]).day == "2028-12-31"
+    assert days.find_last_day(system, only=[]).day is None
+    assert days.find_last_day(running("rhel-9", **{FENCING: False})).day == "2028-12-31"
+    assert days.find_last_day(running("rhel-9", **{FENCING: True})).day == "2030-06-30"
 
 
 def test_a_result_ends_with_its_only_document_but_no_step_is_due_then():
     days = finder(documents=(judgements.document("DOC1", effective_until="2027-06-30"),))
 
-    assert days.last(running("rhel-9")).day == "2027-06-30"
-    assert days.last(running("rhel-9"), only=["life"]).day is None
+    assert days.find_last_day(running("rhel-9")).day == "2027-06-30"
+    assert days.find_last_day(running("rhel-9"), only=["life"]).day is None
 
 
 def test_the_earliest_deadline_counts_and_on_one_day_the_first():

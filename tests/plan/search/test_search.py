@@ -101,7 +101,7 @@ def at_the_level(space, deployment):
         judged = [pack.pack for pack in requirement_set.packs if pack.pack.issuer == issuer]
         ends[issuer] = merge_bounds([(pack, judge_by_reference(pack, deployment)[0]) for pack in judged])
     speaking = [issuer for issuer, end in ends.items() if end is not None and end[2]]
-    enough = all(issuer in speaking for issuer in requirement_set.named) if requirement_set.named else bool(speaking)
+    enough = all(issuer in speaking for issuer in requirement_set.named_issuers) if requirement_set.named_issuers else bool(speaking)
     return enough and all(end is None or end[1].level >= requirement_set.level for end in ends.values())
 
 

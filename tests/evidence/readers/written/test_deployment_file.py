@@ -195,12 +195,12 @@ def test_interpretations_are_recorded_with_the_typed_words():
         "workload: Contoso Suite\nnodes: [{name: a, os: RHEL 9.4}, {name: b, os: RHEL 9.4}, {name: c, os: Windows Server 2016/2019}]"
     )
 
-    assert [(entry.words, entry.text, entry.source.line) for entry in made.words] == [
+    assert [(entry.typed, entry.meaning, entry.source.line) for entry in made.parsed_phrases] == [
         ("RHEL 9.4", "Red Hat Enterprise Linux 9, minor release 4", 2),
         ("Contoso Suite", "", 1),
         ("Windows Server 2016/2019", "Microsoft Windows Server 2016 or Microsoft Windows Server 2019", 2),
     ]
-    assert made.words[0].fields == (("nodes.os.release", "rhel-9"), ("nodes.os.minor_release", 4))
+    assert made.parsed_phrases[0].values == (("nodes.os.release", "rhel-9"), ("nodes.os.minor_release", 4))
     assert isinstance(made.listing("nodes").items[2].fact("nodes.os.release"), Unknown)
 
 

@@ -202,7 +202,11 @@ def test_no_inner_key_of_a_mapping_is_dropped():
             reading = read(f"os: RHEL 9|cluster: Pacemaker|nodes: 2|{line}")
         except SupportableError as error:
             return str(error)
-        return facts(reading.deployment), [words.words for words in reading.deployment.words if not words.fields], reading.asides.keys
+        return (
+            facts(reading.deployment),
+            [words.typed for words in reading.deployment.parsed_phrases if not words.values],
+            reading.asides.keys,
+        )
 
     starts = [(key, head) for key in outer for head in dict.fromkeys(("", heads.get(key, "")))]
     without = {(key, head): outcome(f"{key}: {{{head}}}" if head else "") for key, head in starts}

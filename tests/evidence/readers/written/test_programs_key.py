@@ -53,7 +53,7 @@ def test_the_facts_list_each_with_its_source():
 @pytest.mark.parametrize("value", ["{a: b}", "[[a]]", "[{name: a, presence: maybe}]", "[{node: db1}]"])
 def test_another_form_stays_unread(value):
     deployment = read(f"{SERVER}programs: {value}\n")
-    assert not deployment.programs and [phrase.words for phrase in deployment.words if phrase.is_unread] == ["programs"]
+    assert not deployment.programs and [phrase.typed for phrase in deployment.parsed_phrases if phrase.is_unread] == ["programs"]
 
 
 def test_a_list_alone_is_a_deployment_file_if_it_has_a_version():

@@ -84,7 +84,7 @@ def test_a_yes_no_column_is_never_the_cluster(tmp_path, words):
     """Its yes is not the name of cluster software either."""
     rows = "".join(f"D-{number},SQL Server 2019,{word}\n" for number, word in enumerate(words.split() * 2))
     found, _ = systems(tmp_path / "a.csv", f"Database ID,Engine,Cluster\n{rows}")
-    assert {key: deployment.words for key, deployment in found.items()} == dict.fromkeys(["D-0", "D-1", "D-2", "D-3"], ())
+    assert {key: deployment.parsed_phrases for key, deployment in found.items()} == dict.fromkeys(["D-0", "D-1", "D-2", "D-3"], ())
 
 
 def test_a_version_is_joined_from_its_major_and_minor_columns(tmp_path):
@@ -129,7 +129,7 @@ def test_azure_sql_is_not_the_release_that_it_reports(tmp_path, header, azure, o
     content = f"ServerName,ProductVersion,ProductLevel,{header}\na,12.0.2000.8,RTM,{azure}\nb,12.0.2000.8,RTM,{other}\n"
     found, _ = systems(tmp_path / "a.csv", content)
     assert {key: deployment.values.get(RELEASE) for key, deployment in found.items()} == {"a": None, "b": "sql-server-2014"}
-    assert [(words.words, words.field) for words in found["a"].words] == [("Azure SQL", "workload.product")]
+    assert [(words.typed, words.field) for words in found["a"].parsed_phrases] == [("Azure SQL", "workload.product")]
 
 
 def test_the_answer_says_that_a_release_is_only_a_setting(command, tmp_path):
@@ -270,7 +270,7 @@ def test_a_release_in_any_column_is_the_main_application_or_a_further_one(tmp_pa
 
     assert [found[key].values[RELEASE] for key in "abc"] == ["2016", "2013", "sql-server-2019"]
     releases = {key: program.name for key in "abc" for program in found[key].programs}
-    assert releases == {"b": "SQL Server 2022"} and not any(deployment.words for deployment in found.values())
+    assert releases == {"b": "SQL Server 2022"} and not any(deployment.parsed_phrases for deployment in found.values())
     assert not any("Exchange" in omission for omission in report.omissions)
 
 
@@ -280,7 +280,7 @@ def test_a_further_application_without_dates_is_a_program_only_in_a_column_of_so
     rows = "".join(f"h{at},Windows Server 2022,SQL Server 2022,{cell}\n" for at, cell in enumerate(cells))
     found, report = systems(tmp_path / "a.csv", f"Host,OS,Database,{header}\n{rows}")
 
-    assert {(deployment.values[RELEASE], deployment.words) for deployment in found.values()} == {("sql-server-2022", ())}
+    assert {(deployment.values[RELEASE], deployment.parsed_phrases) for deployment in found.values()} == {("sql-server-2022", ())}
     assert [program.name for deployment in found.values() for program in deployment.programs] == (cells[:-1] if is_named else [])
     assert report.omissions == ()
 
@@ -291,7 +291,7 @@ def test_a_second_column_of_systems_is_used_or_named(tmp_path):
     found, _ = systems(tmp_path / "a.csv", f"Host,OS,Scanned\n{rows}")
 
     assert of_node(found, SYSTEM) == {"a": ("rhel-9",), "b": ("rhel-8",), "c": ("rhel-9",), "d": ("rhel-9",)}
-    assert [words.words for deployment in found.values() for words in deployment.words] == ["RHEL 7"]
+    assert [words.typed for deployment in found.values() for words in deployment.parsed_phrases] == ["RHEL 7"]
 
 
 def test_a_release_with_its_own_build_is_recognised_and_every_other_cell_is_listed(tmp_path):
@@ -302,7 +302,7 @@ def test_a_release_with_its_own_build_is_recognised_and_every_other_cell_is_list
         tmp_path / "a.csv", "Host,OS,OS Version\n" + "".join(f"h{at},{row}\n" for at, row in enumerate(rows)) + "z,RHEL,9\n"
     )
 
-    named = {words.words for deployment in found.values() for words in deployment.words}
+    named = {words.typed for deployment in found.values() for words in deployment.parsed_phrases}
     assert named == {name.text for name in report.unknown_names} == {"Windows Server 2019 10.0.20348", "RHEL 9 Zorblax"}
 
 

@@ -96,8 +96,8 @@ def test_a_release_is_read_as_inventories_write_it(tmp_path):
     }
     systems = read(tmp_path, "Server,OS\n" + "".join(f"a{number},{text}\n" for number, text in enumerate(expected)))
 
-    assert [(system.nodes[0].values.get(OS_RELEASE), len(system.words)) for system in systems.values()] == list(expected.values())
-    assert all(words.warning.startswith("assumed: ") for system in systems.values() for words in system.words)
+    assert [(system.nodes[0].values.get(OS_RELEASE), len(system.parsed_phrases)) for system in systems.values()] == list(expected.values())
+    assert all(words.warning.startswith("assumed: ") for system in systems.values() for words in system.parsed_phrases)
     assert systems["a4"].nodes[0].values["nodes.os.kernel"] == "5.14.21-150500.55.39-default"
     assert {key: system.values[WORKLOAD_RELEASE] for key, system in systems.items() if WORKLOAD_RELEASE in system.values} == {
         "a7": "mysql-8.0"
