@@ -13,7 +13,9 @@ import pytest
 from supportable import Advisor
 from supportable.change.make import check_change
 from supportable.evidence.read import read_evidence, read_files
-from supportable.plan.make import Request, plan, render
+from supportable.plan.make import plan
+from supportable.plan.output.formats import render
+from supportable.plan.stages.request import Request
 from supportable.serve.storage.knowledge import evidence_from_json
 from supportable.serve.work.tasks import read_uploads
 from supportable.timeline.make import timeline_of

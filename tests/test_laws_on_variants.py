@@ -24,9 +24,11 @@ from supportable.facts.fact import ABSENT, NodeReport, Observation, Source
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.updating import derive_again
 from supportable.plan import apply, make
+from supportable.plan.output.formats import render
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.steps import StepKind
+from supportable.plan.stages.request import Request
 from supportable.policy.engine.topics import topics_of
 from variants import DAY, EDITS, Variant, list_saved_variants, variants
 
@@ -49,7 +51,7 @@ class Case(NamedTuple):
 
 @lru_cache(maxsize=64)
 def planning(topics: frozenset[str]) -> make.Planning:
-    return make.Planning(make.Request(reasons=False), advisor().question(DAY, DAY), topics=topics)
+    return make.Planning(Request(reasons=False), advisor().question(DAY, DAY), topics=topics)
 
 
 def checked(path: Path) -> Answer:
@@ -83,7 +85,7 @@ def broken_promises(case: Case) -> Iterator[str]:
 
 
 def ignored_problems(case: Case) -> Iterator[str]:
-    text = " ".join(make.render(case.planned, "text").split())
+    text = " ".join(render(case.planned, "text").split())
     if case.answer.findings and "change is needed" in text:
         yield f"no change is needed, but: {case.answer.findings[0].text}"
 

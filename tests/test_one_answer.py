@@ -35,6 +35,8 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.formatting.status import CONDITIONAL, LABELS, TONES, label_of, shown_status
 from supportable.plan import make as plans
+from supportable.plan.output import formats
+from supportable.plan.stages.request import Request
 from supportable.policy import load
 from supportable.policy.engine.clauses import Level
 from supportable.policy.question import PolicyQuery
@@ -146,11 +148,11 @@ def test_plan(checked):
     """The request does not affect the answer that a plan begins with, so the cheapest request is used."""
     reported = {}
     for entry in checked:
-        planned = plans.plan(entry.reading, plans.Request(level=Level.UNSUPPORTED, until=next_date(DAY), reasons=False), QUESTION)
-        reported[entry.name] = planned.advice.before.status, plans.render(planned, "text", WIDE).splitlines()[1]
+        planned = plans.plan(entry.reading, Request(level=Level.UNSUPPORTED, until=next_date(DAY), reasons=False), QUESTION)
+        reported[entry.name] = planned.advice.before.status, formats.render(planned, "text", WIDE).splitlines()[1]
         # Even that request finishes a begun upgrade, and a short text with steps names its start in one line.
         full = bool(planned.advice.steps)
-        assert_shows_stack(entry, *(plans.render(planned, form, WIDE, full=full) for form in ("text", "markdown", "html")))
+        assert_shows_stack(entry, *(formats.render(planned, form, WIDE, full=full) for form in ("text", "markdown", "html")))
     assert_agrees(checked, reported)
 
 

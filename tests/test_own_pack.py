@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from supportable.errors import PackError
-from supportable.plan.make import load_model
+from supportable.plan.model.loading import load_model
 from supportable.policy.packs import parse_files
 from supportable.policy.tables.moves import KINDS_OF_WORK
 

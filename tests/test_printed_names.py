@@ -10,9 +10,9 @@ from shipped import shipped_packs
 from supportable import Advisor, deployment_from
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.keys import label
-from supportable.evidence.names.table import SERIES
 from supportable.facts.builds import builds_by_release, dotted
 from supportable.facts.fields import FIELDS, TOPICS
+from supportable.facts.vocabulary import SERIES
 
 DAY = "2026-12-31"
 REQUIRED = Path(__file__).parent / "inputs" / "required-parts"

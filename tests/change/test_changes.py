@@ -14,6 +14,7 @@ from supportable.errors import UsageError
 from supportable.evidence.names.written import absent_text
 from supportable.facts.fact import ABSENT
 from supportable.plan import make
+from supportable.plan.stages.request import Request
 
 pytestmark = pytest.mark.quick
 
@@ -105,7 +106,7 @@ def test_present_values_change_nothing_and_a_plan_keeps_its_promise(advisor, fil
     same = checked(advisor, reading, *present)
     is_undecided = same.answer.status in ("open", "not-covered") and not same.comparison.result.has_only_old_gaps
     assert same.effect == ("unknown" if is_undecided else "same")
-    advice = make.plan(reading, make.Request(reasons=False), advisor.question(DAY, DAY)).advice
+    advice = make.plan(reading, Request(reasons=False), advisor.question(DAY, DAY)).advice
     for phase in advice.phases[:1]:
         steps = [step for done in phase.steps for step in (done.step, *done.along) if step.kind in ("change", "choose")]
         changes = [as_change(step.field, step.values[0]) for step in steps]

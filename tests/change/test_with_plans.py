@@ -11,6 +11,8 @@ from supportable.change.words import way_sections
 from supportable.facts.builds import CUMULATIVE_UPDATE, builds_by_release
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import apply, make
+from supportable.plan.output.formats import render
+from supportable.plan.stages.request import Request
 from supportable.timeline import make as timeline
 
 DAY = "2026-12-28"
@@ -38,10 +40,10 @@ def system(advisor, tmp_path):
             return compare_change(self.reading, changes, self.question, lambda query, _: advisor.packs(query), with_plan=False)
 
         def plan(self, **options):
-            return make.plan(self.reading, make.Request(reasons=False, **options), self.question)
+            return make.plan(self.reading, Request(reasons=False, **options), self.question)
 
         def plan_text(self, **options):
-            return make.render(self.plan(**options), "text", 2000)
+            return render(self.plan(**options), "text", 2000)
 
         def timeline(self):
             return timeline.render(timeline.timeline_of([self.path], self.question), "text")

@@ -17,11 +17,11 @@ from supportable.evidence.exported_values import values_from
 from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import read_files
 from supportable.evidence.updating import with_reading
-from supportable.facts.component_tables import products
+from supportable.facts.component_tables import component_kinds, products
 from supportable.facts.fields import FIELDS
 from supportable.facts.snapshot import restore_snapshot as restored
 from supportable.facts.snapshot import snapshot_of
-from supportable.facts.third_party import component_kinds, component_named, components_of, is_called, without_component
+from supportable.facts.third_party import component_named, components_of, is_called, without_component
 from supportable.policy.engine.typecheck import check_pack
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.packs import load_pack

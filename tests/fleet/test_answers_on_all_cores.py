@@ -19,7 +19,7 @@ from supportable.fleet import judging
 from supportable.fleet.answered import ProgressMessage
 from supportable.fleet.engines import answer_processes, cores
 from supportable.fleet.planning import make, processes
-from supportable.plan.make import Request
+from supportable.plan.stages.request import Request
 from topic_clusters import DAY, MAPPING, POWERHA, STATUSES, column, export
 
 pytest.importorskip("pyarrow")

@@ -15,7 +15,7 @@ from supportable.fleet.comparing import over_time
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.planning import make
 from supportable.fleet.reports import summary
-from supportable.plan.make import Request
+from supportable.plan.stages.request import Request
 
 pytestmark = pytest.mark.system("judges fleets")
 

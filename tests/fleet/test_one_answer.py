@@ -22,8 +22,8 @@ from supportable.fleet.comparing import over_time
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.planning import make
 from supportable.fleet.rows.normal_form import deployment_with_doubts
-from supportable.plan.make import Request
 from supportable.plan.schedule.due_dates import without_node_names
+from supportable.plan.stages.request import Request
 from supportable.policy.load import compiled_packs
 from supportable.verdict.judge import judge
 

@@ -17,8 +17,10 @@ from supportable.fleet.judging import FleetQuestion
 from supportable.fleet.planning import make as fleet_plan
 from supportable.fleet.planning.make import plan_fleet, render
 from supportable.fleet.rows.normal_form import deployment_of_row
-from supportable.plan.make import Planning, Request, load_model
-from supportable.plan.search.search_space import RequirementSet
+from supportable.plan.make import Planning
+from supportable.plan.model.loading import load_model
+from supportable.plan.search.requirements import RequirementSet
+from supportable.plan.stages.request import Request
 from supportable.policy.load import prepare
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import judge

@@ -12,7 +12,8 @@ from supportable.fleet import judging
 from supportable.fleet.planning.configuration_plans import plan_configuration
 from supportable.fleet.rows.answers import RowAnswerer
 from supportable.fleet.rows.normal_form import DOUBTS, deployment_with_doubts, program_mark
-from supportable.plan.make import Planning, Request
+from supportable.plan.make import Planning
+from supportable.plan.stages.request import Request
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 

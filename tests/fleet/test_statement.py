@@ -19,7 +19,7 @@ from supportable.fleet.reports import summary
 from supportable.fleet.reports.html import render_statement
 from supportable.fleet.statement import ListedSystem, Section, list_statement
 from supportable.fleet.workbooks.sheet_rows import fill_with_answers
-from supportable.plan.make import Request
+from supportable.plan.stages.request import Request
 from supportable.policy.load import load_all_packs
 
 pytestmark = pytest.mark.system("judges fleets")

@@ -15,11 +15,13 @@ from supportable.cli import main
 from supportable.evidence.read import read_evidence
 from supportable.facts.deployment import Listing, deployment_of
 from supportable.facts.fact import Known
-from supportable.plan.make import Request, load_model
 from supportable.plan.make import plan as planned
+from supportable.plan.model.loading import load_model
+from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import NO_POLICY_APPLIES, RequirementSet, SearchSpace
+from supportable.plan.search.search_space import NO_POLICY_APPLIES, SearchSpace
 from supportable.plan.search.want_pack import build_want_pack
+from supportable.plan.stages.request import Request
 from supportable.policy.engine.clauses import Level
 from supportable.policy.load import prepare
 from supportable.policy.question import PolicyQuery

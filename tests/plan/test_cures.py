@@ -10,7 +10,9 @@ import plan_laws
 from schema_checks import validator
 from supportable import Advisor, read_evidence
 from supportable.plan import make
+from supportable.plan.output.formats import render
 from supportable.plan.output.summary import summary_of
+from supportable.plan.stages.request import Request
 
 INPUTS = Path(__file__).parents[1] / "inputs" / "upgrades"
 DAY = "2026-12-29"
@@ -37,7 +39,7 @@ EXPECTED = {
 
 @cache
 def plan(name, **options):
-    request = make.Request(reasons=False, **options)
+    request = Request(reasons=False, **options)
     return make.plan([INPUTS / f"{name}.yaml"], request, advisor().question(DAY, DAY))
 
 
@@ -65,7 +67,7 @@ def test_a_common_upgrade_can_be_followed(name):
 
 def test_no_plan_names_a_minor_release_that_is_not_out():
     """Oracle Linux 9.9 is the newest by the planned dates. The rule for 26ai accepts any from 9.2."""
-    request = make.Request(reasons=False, want={"workload.release": ("oracle-database-26ai",)})
+    request = Request(reasons=False, want={"workload.release": ("oracle-database-26ai",)})
     planned = make.plan([INPUTS / "rac-12-with-product.yaml"], request, advisor().question(DAY, DAY))
 
     assert planned.plan.solutions[0].choice["nodes.os.minor_release", "n1"] == 9
@@ -96,12 +98,12 @@ def test_estimates_are_printed_only_for_the_users_prices(tmp_path):
     """JSON always has them. The user's prices also choose the target."""
     prices = tmp_path / "prices.yaml"
     prices.write_text("model: ours\n")
-    report = json.loads(make.render(plan("sql-ag"), "json"))
-    priced = one_line(make.render(plan("sql-ag", cost=prices), "text"))
+    report = json.loads(render(plan("sql-ag"), "json"))
+    priced = one_line(render(plan("sql-ag", cost=prices), "text"))
 
     validator("plan").validate(report)
     assert " risk" in report["advice"]["phases"][0]["steps"][0]["takes"]
-    assert " risk" not in make.render(plan("sql-ag"), "text")
+    assert " risk" not in render(plan("sql-ag"), "text")
     assert "high risk" in priced and "Migrate to SQL Server 2022" in priced
     assert "log shipping" in priced and "distributed availability group" in priced
 

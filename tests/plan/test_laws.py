@@ -33,8 +33,10 @@ from supportable.facts.truth import TRUE
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
 from supportable.plan import apply, make
+from supportable.plan.output.formats import render
 from supportable.plan.output.summary import summary_of
 from supportable.plan.schedule.planned import Planned
+from supportable.plan.stages.request import Request
 from supportable.policy.engine.clauses import matrices_read
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.load import compiled_packs
@@ -96,7 +98,7 @@ def packs(day: str):
 
 @cache
 def planning(day: str, topics: frozenset[str]) -> make.Planning:
-    return make.Planning(make.Request(reasons=False), question(day), topics=topics)
+    return make.Planning(Request(reasons=False), question(day), topics=topics)
 
 
 def checked(deployment: Deployment, day: str) -> Answer | None:
@@ -187,10 +189,10 @@ def test_a_plan_begins_with_the_answer_of_check(cases):
         assert answer is None or planned.advice.before == without_next_steps(answer), name
     different = {(case.answer.status, bool(case.answer.conditions)): case for case in cases if case.answer is not None}
     for name, _, answer, planned, _ in different.values():
-        assert json.loads(make.render(planned, "json"))["answer"]["headline"] == answer.headline, name
+        assert json.loads(render(planned, "json"))["answer"]["headline"] == answer.headline, name
         headline = re.sub(r"\W+", "", answer.headline)
         for form, start in (("text", "\n"), ("markdown", "\n"), ("html", '<div class="band')):
-            body = make.render(planned, form).partition(start)[2]
+            body = render(planned, form).partition(start)[2]
             body = html.unescape(re.sub("<[^>]*>", "", body.partition(">")[2])) if form == "html" else body
             assert re.sub(r"\W+", "", body).startswith(headline), (name, form)
 

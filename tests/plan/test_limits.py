@@ -11,7 +11,10 @@ from supportable import Advisor, SupportableError, check_change, read_files
 from supportable.change.plan_request.requested import read_request
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import make
+from supportable.plan.model.option_values import parse_field_values
+from supportable.plan.output.formats import render
 from supportable.plan.output.summary import summary_of
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
 pytestmark = pytest.mark.system("makes many plans")
@@ -24,7 +27,7 @@ GROUP = "SQL Server 2017 availability group on Windows Server 2019"
 
 
 def plan(text, **options):
-    return make.plan(read_files({"system.yaml": text}), make.Request(reasons=False, **options), QUESTION)
+    return make.plan(read_files({"system.yaml": text}), Request(reasons=False, **options), QUESTION)
 
 
 def releases_in_place(steps):
@@ -36,7 +39,7 @@ def test_a_late_migration_has_extended_updates_first_and_the_way_in_place():
     planned = plan(SQL)
     assert releases_in_place(planned.advice.phases[0].instead) == ["sql-server-2022", "windows-server-2019"]
     for form in ("text", "markdown", "html"):
-        before_steps = " ".join(make.render(planned, form).split()).partition("Build a new cluster")[0]
+        before_steps = " ".join(render(planned, form).split()).partition("Build a new cluster")[0]
         assert "Time is short" in before_steps
         assert "Updates for SQL Server 2016" in before_steps and "Updates for Windows Server 2016" in before_steps
 
@@ -59,8 +62,8 @@ def test_a_late_migration_has_extended_updates_first_and_the_way_in_place():
 def test_limits_keep_the_way_in_place_and_are_repeated(options, releases):
     planned = plan(SQL, **options)
     assert releases_in_place(planned.advice.steps) == releases
-    assert all("You asked for" in make.render(planned, form) for form in ("text", "markdown", "html"))
-    validator("plan").validate(json.loads(make.render(planned, "json")))
+    assert all("You asked for" in render(planned, form) for form in ("text", "markdown", "html"))
+    validator("plan").validate(json.loads(render(planned, "json")))
 
 
 def test_a_system_skips_only_what_its_application_allows():
@@ -98,7 +101,7 @@ def test_a_hypervisor_given_as_the_system_gets_the_name_of_its_field(command):
     ],
 )
 def test_a_target_is_read_as_the_file_is(system, wish, wanted):
-    assert make.parse_field_values([wish], (), "--want", read_files({"system.yaml": system}).deployment) == wanted
+    assert parse_field_values([wish], (), "--want", read_files({"system.yaml": system}).deployment) == wanted
 
 
 def test_keeping_the_system_of_hosts_keeps_their_hypervisor(command, tmp_path):

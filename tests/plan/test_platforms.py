@@ -5,6 +5,8 @@ import pytest
 from supportable import Advisor, read_files
 from supportable.facts.field_names import HYPERVISOR_VERSION
 from supportable.plan import make
+from supportable.plan.output.formats import render
+from supportable.plan.stages.request import Request
 
 DAY = "2027-01-01"
 DATES = ("--as-of", DAY, "--known", DAY)
@@ -18,7 +20,7 @@ def check(text, day=DAY):
 
 
 def plan(text, **options):
-    return make.plan(read_files({"system.yaml": text}), make.Request(reasons=False, **options), Advisor().question(DAY, DAY))
+    return make.plan(read_files({"system.yaml": text}), Request(reasons=False, **options), Advisor().question(DAY, DAY))
 
 
 @pytest.mark.parametrize(("release", "want"), [("8.0 U3", {}), ("7.0 U3", {HYPERVISOR_VERSION: ("9.1",)})])
@@ -30,7 +32,7 @@ def test_an_upgrade_beyond_the_last_guide_cures_no_fault(release, want):
 
 def test_another_platform_cures_no_fault():
     planned = plan(INSTANCE.replace("nodes: 2", "nodes: 6") + "platform: vSphere 8.0 U3")
-    assert not planned.plan.solutions and "Reduce the cluster to five nodes" in make.render(planned, "text")
+    assert not planned.plan.solutions and "Reduce the cluster to five nodes" in render(planned, "text")
 
 
 def test_the_last_guide_gives_a_warning_and_never_a_status():
@@ -39,7 +41,7 @@ def test_the_last_guide_gives_a_warning_and_never_a_status():
     assert healthy.status == faulty.status == "not-covered"
     assert "Warning" not in healthy.headline and "Warning: Two nodes can run on the same host" in faulty.headline
     assert "guide for vSphere 8" in faulty.notes[0] and "anti-affinity" in faulty.notes[0]
-    assert "anti-affinity" in make.render(plan(f"{system}{SAME_HOST}: yes"), "text")
+    assert "anti-affinity" in render(plan(f"{system}{SAME_HOST}: yes"), "text")
 
 
 @pytest.mark.parametrize(

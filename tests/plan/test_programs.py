@@ -16,6 +16,9 @@ from supportable.change.plan_request.requested import read_request
 from supportable.errors import UsageError
 from supportable.mcp.tools import Tools
 from supportable.plan import apply, make
+from supportable.plan.model.option_values import parse_field_values
+from supportable.plan.output.formats import FORMATS
+from supportable.plan.stages.request import Request
 from supportable.serve.use_cases.plan_options import list_plan_options, read_targets
 
 pytestmark = pytest.mark.system("makes plans")
@@ -60,7 +63,7 @@ def test_a_second_instance_has_its_own_deadline_and_the_procedure_of_the_cluster
     assert "until 12 October 2027" in first.after and "the passive ones first" in second.how and plan(text).target_met
 
 
-@pytest.mark.parametrize("form", make.FORMATS)
+@pytest.mark.parametrize("form", FORMATS)
 def test_every_format_has_the_step(form):
     printed = plan(TWO_INSTANCES.format(2019)).render(form, width=1000)
 
@@ -185,7 +188,7 @@ def test_applying_the_plan_rewrites_the_names(tmp_path, old, new):
     path = tmp_path / "a.yaml"
     path.write_text(f"os: Windows Server 2022\ncluster: none\n{old}\n")
 
-    planned = make.plan([path], make.Request(reasons=False), ADVISOR.question(DAY))
+    planned = make.plan([path], Request(reasons=False), ADVISOR.question(DAY))
 
     assert apply.apply_to_file(planned, path).new == f"os: Windows Server 2022\ncluster: none\n{new}\n"
 
@@ -235,8 +238,8 @@ def test_the_only_program_is_planned_and_changed_like_any_other(tmp_path, lines,
     path.write_text(text.format(old))
     reading = read(text.format(old))
 
-    want = make.parse_field_values([f"application={new}"], (), "--want", reading.deployment)
-    planned = make.plan([path], make.Request(want=want, reasons=False), ADVISOR.question(DAY))
+    want = parse_field_values([f"application={new}"], (), "--want", reading.deployment)
+    planned = make.plan([path], Request(want=want, reasons=False), ADVISOR.question(DAY))
 
     assert apply.apply_to_file(planned, path).new == text.format(new) and planned.target_met
     assert [problem.application for problem in check_change(ADVISOR, reading, new, as_of=DAY).comparison.fixed] == [old]
@@ -256,7 +259,7 @@ def test_a_request_in_words_aims_at_the_program_that_it_names(words, releases):
     question = ADVISOR.question(DAY)
     requested = read_request(f"PostgreSQL 18 Patroni cluster on RHEL 9, it also runs MySQL 8.0. {words}", question)
 
-    planned = requested.plan(requested.reading, make.Request(reasons=False), question)
+    planned = requested.plan(requested.reading, Request(reasons=False), question)
 
     assert not planned.is_unclear and [row.product for row in planned.advice.last.stack[:2]] == releases
 

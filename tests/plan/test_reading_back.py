@@ -7,7 +7,7 @@ import pytest
 
 from schema_checks import validator
 from supportable.change.plan_request.requested import read_request
-from supportable.plan.make import Request
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
 DAY = "2027-01-02"

@@ -10,7 +10,7 @@ from stack_laws import list_violations
 from stack_runs import run_commands
 from stacks import DAY
 from supportable import Advisor
-from supportable.plan import make
+from supportable.plan.output.formats import render
 from supportable.plan.output.step_instructions import OMITTED_PAIR, UNCONFIRMED_PAIR
 from supportable.upgrades.outdated import outdated_by_upgrade
 
@@ -65,7 +65,7 @@ def test_route_and_instructions(run, name):
     result = run(name)
 
     assert not list_violations(result)
-    full = " ".join(make.render(result.planned, "text", full=True).split())
+    full = " ".join(render(result.planned, "text", full=True).split())
     assert [words for words in INSTRUCTIONS.get(name, ()) if words not in full] == []
     if name in ROUTES:
         assert (result.route, result.last.until) == ROUTES[name]

@@ -8,6 +8,7 @@ from shipped import CACHE
 from supportable.evidence.read import read_evidence
 from supportable.plan import make
 from supportable.plan.output.summary import PlanSummary, summary_of
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
 DAY = "2026-12-27"
@@ -27,7 +28,7 @@ def plan(tmp_path):
     def summary(text: str, **options) -> PlanSummary:
         path = tmp_path / "cluster.yaml"
         path.write_text(f"{text}\nnodes: [a, b]\n")
-        request = make.Request(reasons=False, **options)
+        request = Request(reasons=False, **options)
         return summary_of(make.plan(read_evidence([path]), request, PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)))
 
     return summary

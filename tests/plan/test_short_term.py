@@ -5,6 +5,7 @@ import pytest
 from supportable import Advisor, check_change, plan_upgrade, read_files
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import make
+from supportable.plan.stages.request import Request
 
 DAY, EARLIER = "2026-12-30", "2026-02-01"
 """On the earlier day, Ubuntu 25.10 and MySQL 9.6 were the newest releases."""
@@ -26,7 +27,7 @@ def mysql(*releases):
 
 
 def list_stops(system, day=DAY, **options):
-    planned = make.plan(system, make.Request(reasons=False, **options), ADVISOR.question(day, DAY))
+    planned = make.plan(system, Request(reasons=False, **options), ADVISOR.question(day, DAY))
     steps = [done.step for done in planned.advice.steps]
     return [step.values[0].partition("-")[2] for step in steps if step.field in (WORKLOAD_RELEASE, OS_RELEASE)]
 

@@ -10,7 +10,8 @@ import yaml
 from schema_checks import validator
 from supportable import Advisor, plan_upgrade, read_files
 from supportable.change.plan_request.requested import read_request
-from supportable.plan import make
+from supportable.plan.output import formats
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
 DAY = "2027-01-05"
@@ -25,14 +26,14 @@ STORED = [request for file in FILES for request in yaml.safe_load(file.read_text
 
 def plan(words, **options):
     requested = read_request(words, QUESTION)
-    return requested.plan(requested.reading, make.Request(reasons=False, **options), QUESTION)
+    return requested.plan(requested.reading, Request(reasons=False, **options), QUESTION)
 
 
 @pytest.fixture
 def run(command, monkeypatch):
     """Return a function that runs `plan`, and returns the exit code and the plan."""
     plans = []
-    monkeypatch.setattr(make, "render", lambda planned, *_, **__: plans.append(planned) or "")
+    monkeypatch.setattr(formats, "render", lambda planned, *_, **__: plans.append(planned) or "")
     return lambda *arguments: (command(*arguments).returncode, plans.pop())
 
 
@@ -99,14 +100,14 @@ def test_a_target_among_the_options_does_not_explain_the_words():
     words, want = f"{PATRONI}. Citus is broken on 18.", {"workload.release": ("postgresql-18",)}
 
     assert not plan(words, want=want).advice.steps
-    assert "This plan ignores `Citus is broken on 18`." in make.render(plan(words, want=want, ignore_unread=True), "text")
+    assert "This plan ignores `Citus is broken on 18`." in formats.render(plan(words, want=want, ignore_unread=True), "text")
 
 
 @pytest.mark.system("renders every format")
 def test_no_format_has_steps_and_no_file_is_written(command, tmp_path):
     file, text = tmp_path / "system.yaml", "database: PostgreSQL 14\nos: RHEL 9\ncluster: Patroni\nnodes: 3\n"
     file.write_text(text)
-    for form in make.FORMATS:
+    for form in formats.FORMATS:
         options = ("--format", form, "--path", "--full", "--apply-to", str(file), "--yes")
         done = command("plan", f"{PATRONI}, Gisela objects", *options, *DATES)
 
@@ -162,4 +163,4 @@ def test_a_finished_upgrade_is_no_work_before_the_next():
 
 
 def test_an_unknown_design_is_asked_for_although_the_operating_system_is_unknown_too():
-    assert "instance or an availability group?" in make.render(plan("upgrade our two SQL 2016 nodes to 2022"), "text")
+    assert "instance or an availability group?" in formats.render(plan("upgrade our two SQL 2016 nodes to 2022"), "text")

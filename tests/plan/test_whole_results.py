@@ -9,6 +9,7 @@ from supportable.evidence.plain_values import deployment_from
 from supportable.evidence.read import Reading
 from supportable.plan import make
 from supportable.plan.output.summary import summary_of
+from supportable.plan.stages.request import Request
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 
@@ -32,7 +33,7 @@ def check(facts):
 
 def plan(facts):
     """Return the summary of a plan that meets all laws."""
-    planned = make.plan(Reading(deployment_from(facts), (), ()), make.Request(reasons=False), QUESTION)
+    planned = make.plan(Reading(deployment_from(facts), (), ()), Request(reasons=False), QUESTION)
     answer = check(facts)
     assert [text for law in (*plan_laws.LAWS, *plan_laws.LAWS_ON_RESULTS) for text in law(answer, planned)] == []
     return summary_of(planned)

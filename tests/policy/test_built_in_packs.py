@@ -7,8 +7,8 @@ import pytest
 from shipped import CACHE
 from supportable import deployment_from
 from supportable.facts import vocabulary
+from supportable.facts.catalogue import SHIPPED, Family, Vocabulary
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import Family, Vocabulary
 from supportable.policy.built_in_packs import built_in_packs_are_unaffected
 from supportable.policy.cache import Cache
 from supportable.policy.engine.compile import listings_of
@@ -56,7 +56,7 @@ def test_only_new_products_leave_the_built_in_packs_alone(family, is_reused):
 
 def test_dates_for_a_built_in_document_affect_the_built_in_packs():
     """Their tables take rows from these dates."""
-    dated = next(shipped for shipped in vocabulary.SHIPPED if vocabulary.RELEASE_DATES in dict(shipped.tables))
+    dated = next(shipped for shipped in SHIPPED if vocabulary.RELEASE_DATES in dict(shipped.tables))
     vocabulary.add_vocabularies([Vocabulary("ours", "1", tables=dated.tables)])
 
     assert not built_in_packs_are_unaffected()

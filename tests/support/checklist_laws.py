@@ -5,7 +5,7 @@ import json
 import re
 
 from supportable.facts.dates import add_days
-from supportable.plan import make
+from supportable.plan.output.formats import render
 from supportable.plan.output.short_steps import shorten_steps
 from supportable.plan.output.summary import summary_of
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
@@ -82,9 +82,9 @@ def lost_from_long_formats(planned):
     """`--full`, Markdown, HTML and JSON have each step whole and in order. In Markdown, each instruction is a task."""
     steps = [words for _, words, _ in list_steps(planned)]
     texts = [text for words in steps for part in ((words.heading,), *words.checklist) for text in part]
-    markdown = make.render(planned, "markdown")
-    page = html.unescape(re.sub("<[^>]*>", "", make.render(planned, "html")))
-    for form, shown in (("--full", make.render(planned, "text", full=True)), ("markdown", markdown), ("html", page)):
+    markdown = render(planned, "markdown")
+    page = html.unescape(re.sub("<[^>]*>", "", render(planned, "html")))
+    for form, shown in (("--full", render(planned, "text", full=True)), ("markdown", markdown), ("html", page)):
         if not is_in_order(texts, letters(shown)):
             yield f"{form} lacks an instruction"
 
@@ -92,7 +92,7 @@ def lost_from_long_formats(planned):
     work = (text for words in steps for text in (*words.checklist.before, *words.checklist.do, *words.checklist.after))
     yield from (f"no task: {text}" for text in work if letters(text) not in tasks)
 
-    phases = json.loads(make.render(planned, "json"))["advice"]["phases"]
+    phases = json.loads(render(planned, "json"))["advice"]["phases"]
     plain = [list(step["checklist"].values()) for phase in phases for step in (*phase["steps"], *phase["instead"])]
     if plain != [list(map(list, words.checklist)) for words in steps]:
         yield "json lacks an instruction"
@@ -108,7 +108,7 @@ def lost_from_the_short_plan(planned):
         shown_parts += short.checklist
         if is_due and not all(part in shown_parts for part in words.checklist if part):
             yield f"step {words.label} is due, and lacks an instruction"
-    if not is_in_order(kept, letters(make.render(planned, "text"))):
+    if not is_in_order(kept, letters(render(planned, "text"))):
         yield "the text lacks a line"
 
 

@@ -19,8 +19,9 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.updating import derive_again
 from supportable.plan import make
 from supportable.plan.path.deadlines import state_key
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.schedule.some_nodes import on_some_nodes
+from supportable.plan.stages.request import Request
 from supportable.policy.engine.topics import topics_of
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, release_of, releases_for
 
@@ -40,7 +41,7 @@ class Outlook(NamedTuple):
 
 @cache
 def _prepare(topics: frozenset[str]) -> tuple[make.Planning, set[str]]:
-    planning = make.Planning(make.Request(reasons=False, in_place=True), Advisor().question(DAY, DAY), topics=topics)
+    planning = make.Planning(Request(reasons=False, in_place=True), Advisor().question(DAY, DAY), topics=topics)
     return planning, {clause.id for pack in planning.whole for clause in pack.clauses if clause.life_cycle}
 
 

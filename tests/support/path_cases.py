@@ -18,14 +18,16 @@ from supportable.facts.conditions import All, Always, Any, Condition, Count, Eve
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Known, Value
 from supportable.facts.truth import Truth
-from supportable.plan.model.cost_model import CostModel, FieldMove, Price, WorkKind
+from supportable.plan.model.cost_model import CostModel, Price, WorkKind
 from supportable.plan.path.tasks import ChangeRecords, RolloutTask, RolloutTasks
+from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Choice
-from supportable.plan.search.search_space import RequirementSet, SearchSpace, with_chosen_values
+from supportable.plan.search.search_space import SearchSpace, with_chosen_values
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import compile_pack, listings_of
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.evaluate import evaluate
+from supportable.policy.tables.moves import FieldMove
 
 WHOLE = {
     "workload.release": ("2013", "2016", "2019", "subscription-edition"),

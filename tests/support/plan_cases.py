@@ -14,8 +14,9 @@ from supportable.facts.fields import FIELDS
 from supportable.plan.model.chosen_values import with_chosen_values
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search import maxsat
+from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import RequirementSet, SearchSpace
+from supportable.plan.search.search_space import SearchSpace
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.undecided import with_placeholders
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Hashable, Set
 from functools import wraps
 
-from supportable.facts.vocabulary import per_catalogue
+from supportable.facts.catalogue import per_catalogue
 
 
 class _Same:

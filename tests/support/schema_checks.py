@@ -7,7 +7,7 @@ import json
 from jsonschema import Draft202012Validator, validators
 
 from supportable.authoring.showing.schemas import schema
-from supportable.facts.vocabulary import per_catalogue
+from supportable.facts.catalogue import per_catalogue
 
 _LIBRARY = Draft202012Validator.VALIDATORS
 

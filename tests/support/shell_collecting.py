@@ -12,13 +12,14 @@ from pathlib import Path
 
 from collecting import SYSTEM, Node
 from prerequisites import program
+from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.collectors.collect import Collection
 from supportable.evidence.collectors.items import CollectorItem
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.shell import shell_script
 from supportable.evidence.collectors.token_files import TOKEN_FILE
 from supportable.evidence.layouts.manifest import MANIFEST, parse_manifest
-from supportable.evidence.opening.walking import LoadedFile, open_bundle
+from supportable.evidence.opening.walking import open_bundle
 from supportable.evidence.read import read_evidence
 
 SHELLS = {"dash": "mawk", "bash": "gawk", "busybox": "busybox"}

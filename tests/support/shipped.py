@@ -11,7 +11,8 @@ from pathlib import Path
 
 from remembering import remember
 from supportable import load_packs
-from supportable.facts import vocabulary
+from supportable.facts import catalogue, vocabulary
+from supportable.facts.catalogue import per_catalogue
 from supportable.files.cache import PARSER_FOLDERS, CacheEntries, fingerprint
 from supportable.policy import cache as pack_cache
 from supportable.policy import pack_copies, packs
@@ -43,7 +44,7 @@ def once_per_run(make):
     @wraps(make)
     def stored(**options):
         sources = [*PARSER_FOLDERS, str(Path(__file__).parent)]
-        entries = CacheEntries(CACHE, sources, [shipped.digest for shipped in vocabulary.SHIPPED])
+        entries = CacheEntries(CACHE, sources, [shipped.digest for shipped in catalogue.SHIPPED])
         name = f"tests-{make.__name__}-{fingerprint(options)}"
         if (result := entries.load(name)) is None:
             entries.save(name, result := make(**options))
@@ -88,7 +89,7 @@ def _share_results(load):
     Results without a cache are kept apart, so that a test can still compare the two.
     """
 
-    @vocabulary.per_catalogue
+    @per_catalogue
     def loader(cache_folder: Path | None):
         return lru_cache(maxsize=2048)(partial(load, pack_cache.Cache(cache_folder)))
 
@@ -122,7 +123,7 @@ def _load(folder: Path, examples: bool = True, *, asked: bool = False) -> Pack:
 def _load_shipped(folder: Path, examples: bool, *, asked: bool) -> Pack:
     """The first worker that needs a pack parses it for all."""
     sources = [*PARSER_FOLDERS, str(folder), *sorted(str(part) for part in folder.iterdir() if part.is_dir())]
-    entries = CacheEntries(CACHE, sources, [shipped.digest for shipped in vocabulary.SHIPPED])
+    entries = CacheEntries(CACHE, sources, [shipped.digest for shipped in catalogue.SHIPPED])
     name = f"tests-{folder.name}-{examples}-{asked}"
     with (folder / "pack.yaml").open() as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)

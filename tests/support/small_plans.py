@@ -13,10 +13,13 @@ from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
-from supportable.plan.model.cost_model import CHECK_WORK, CompatibilityRule, CostModel, FieldMove, Price, WorkKind
-from supportable.plan.search.search_space import CHECK_ONLY, RequirementSet, SearchSpace
+from supportable.plan.model.cost_model import CHECK_WORK, CostModel, Price, WorkKind
+from supportable.plan.search.options import CHECK_ONLY
+from supportable.plan.search.requirements import RequirementSet
+from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Level, Pack
 from supportable.policy.engine.compile import compile_pack
+from supportable.policy.tables.moves import CompatibilityRule, FieldMove
 from supportable.verdict.undecided import with_placeholders
 
 CHOICES_MAX = 300

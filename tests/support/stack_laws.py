@@ -19,7 +19,8 @@ from supportable.upgrades.catching_up import list_members
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Method
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, release_of, releases_for
-from supportable.upgrades.upgrade_paths import may_skip_too_much, view_after
+from supportable.upgrades.routes import view_after
+from supportable.upgrades.upgrade_paths import may_skip_too_much
 
 GAIN_DAYS = 90
 ARCHITECTURE = "nodes.os.architecture"

@@ -13,9 +13,11 @@ from supportable import Advisor, SupportableError, check_change
 from supportable.answer.next_step import NextStep, Target
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import apply, make
+from supportable.plan.output.formats import render
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import summary_of
 from supportable.plan.schedule.planned import Planned
+from supportable.plan.stages.request import Request
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Method
 
@@ -88,7 +90,7 @@ class Run(NamedTuple):
 def run_commands(advisor: Advisor, path: Path, **options) -> Run:
     """Return the results for a file, which is overwritten."""
     answer = advisor.check(path, **DATES).answer
-    planned = make.plan([path], make.Request(reasons=False, **options), advisor.question(DAY, DAY))
+    planned = make.plan([path], Request(reasons=False, **options), advisor.question(DAY, DAY))
     targets = [due.targets[0] for due in answer.next_steps if due.targets]
     changes = [_try_change(advisor, path, target) for target in targets if target.method not in (Method.NEW_CLUSTER, Method.UNKNOWN)]
     return Run(
@@ -98,7 +100,7 @@ def run_commands(advisor: Advisor, path: Path, **options) -> Run:
         steps=list(_steps_of(planned)),
         last=_state_of(planned.advice.last),
         is_unsafe=bool(planned.advice.hazards),
-        text=" ".join(make.render(planned, "text").split()),
+        text=" ".join(render(planned, "text").split()),
         changes=changes,
         applied=_apply(advisor, path, planned) if planned.plan.solutions else _state_of(answer),
         planned=planned,

@@ -11,7 +11,7 @@ from supportable.facts.fields import FIELDS, TOPICS, family_of
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.products import minor_releases
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, release_of, releases_for
-from supportable.upgrades.upgrade_paths import view_after
+from supportable.upgrades.routes import view_after
 
 
 def _list_changes(run):

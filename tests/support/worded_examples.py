@@ -10,7 +10,8 @@ from supportable.authoring.testing.topic_examples import examples_of_rule, rule_
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.keys import label
-from supportable.evidence.names.written import PRODUCT_FIELDS, absent_text
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
+from supportable.evidence.names.written import absent_text
 from supportable.evidence.readers.written.deployment_file import observe
 from supportable.facts.fact import ABSENT, NameList, Observation
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE

@@ -17,7 +17,7 @@ from supportable import Advisor, SupportableError, deployment_from, read_files
 from supportable.evidence.archives.members import BEGINNING_BYTES, FILE_BYTES_MAX
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import field_called, label
-from supportable.evidence.names.written import PRODUCT_FIELDS
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
 from supportable.evidence.phrases.features import product_names, read_words
 from supportable.evidence.phrases.phrase_index import phrases_for
 from supportable.facts.fact import ABSENT

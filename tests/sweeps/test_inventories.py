@@ -30,7 +30,7 @@ from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.planning import make
 from supportable.fleet.rows.answers import RowAnswerer
 from supportable.formatting.words import day_in_words
-from supportable.plan.make import Request
+from supportable.plan.stages.request import Request
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 

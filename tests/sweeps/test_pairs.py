@@ -24,6 +24,8 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
 from supportable.mcp.tools import Tools
 from supportable.plan import apply, make
+from supportable.plan.output.formats import render
+from supportable.plan.stages.request import Request
 
 pytestmark = pytest.mark.system("a sweep")
 
@@ -228,12 +230,12 @@ HORIZON = "2030-01-02"
 def list_plan_faults(pair: Pair, path) -> Iterator[str]:
     path.write_text(f"os: {pair.system}\nsoftware: [{pair.first}, {pair.second}]\ncluster: none\n")
     before = check_text(path.name, path.read_text())
-    planned = make.plan([path], make.Request(reasons=False), ADVISOR.question(DAY))
-    plan = json.loads(make.render(planned, "json"))
+    planned = make.plan([path], Request(reasons=False), ADVISOR.question(DAY))
+    plan = json.loads(render(planned, "json"))
     if plan["answer"]["group"] != before.group:
         yield "starts from another answer than that of `check`"
     phases = plan["advice"]["phases"] or plan["advice"]["meanwhile"]
-    printed = make.render(planned, "text", width=1000)
+    printed = render(planned, "text", width=1000)
 
     (row,) = (row for row in before.stack if row.layer == "application" and row.program)
     due = DAY if row.ended else row.until

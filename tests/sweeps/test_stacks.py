@@ -29,6 +29,8 @@ from supportable.change.plan_request.requested import read_request
 from supportable.evidence.names import name_of
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.plan import make
+from supportable.plan.output import formats
+from supportable.plan.stages.request import Request
 from supportable.upgrades.catching_up import list_members
 
 pytestmark = pytest.mark.system("a sweep")
@@ -110,7 +112,7 @@ def test_a_limit_changes_only_what_it_limits(runs, sweep):
 
     def plan(law, stack, **options):
         plans[law.__name__] += 1
-        return make.plan(read_files({"stack.yaml": stack.text}), make.Request(reasons=False, **options), question)
+        return make.plan(read_files({"stack.yaml": stack.text}), Request(reasons=False, **options), question)
 
     @cache
     def check_law(case):
@@ -169,7 +171,7 @@ def test_no_step_is_absurd_where_nodes_differ(sweep):
             _, release = find_newest_release(members, HYPERVISOR_VERSION)
             wishes.append({HYPERVISOR_VERSION: (release,)})
         for want in wishes:
-            if violations := list_absurd_steps(make.plan(reading, make.Request(reasons=False, want=want), question)):
+            if violations := list_absurd_steps(make.plan(reading, Request(reasons=False, want=want), question)):
                 found[f"{stack.name}, wanting {want}"] = violations
 
     sweep.report(f"stacks: {len(found)} plans for nodes that differ have an absurd step")
@@ -191,7 +193,7 @@ def test_no_step_is_absurd_in_the_plans_of_the_benchmarks(sweep, command, monkey
         plans[name] = planned
         return ""
 
-    monkeypatch.setattr(make, "render", keep_plan)
+    monkeypatch.setattr(formats, "render", keep_plan)
     names = sweep.of(list(arguments), sample=8, key=str, kind=lambda name: name.partition("/")[0])
     for name in names:
         command("plan", *arguments[name], "--as-of", BENCH_DAY, "--known", BENCH_DAY)

@@ -30,7 +30,8 @@ from supportable.timeline.answers import period_key
 from supportable.timeline.period_text import describe_periods
 from supportable.timeline.pictures import draw_issuer_chart
 from supportable.timeline.stack_bars import stack_bars
-from supportable.verdict.spans import EACH_DAY, state_of
+from supportable.verdict.pack_history import EACH_DAY
+from supportable.verdict.spans import state_of
 
 pytestmark = pytest.mark.quick
 

@@ -4,11 +4,11 @@ from collections.abc import Iterable
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
+from supportable.facts.catalogue import Vocabulary
 from supportable.facts.contracts import with_active_contracts
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import UnreadFile
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
-from supportable.facts.vocabulary import Vocabulary
 from supportable.policy.engine.compile import Compiled
 from supportable.verdict.judge import Verdict, judge
 from supportable.verdict.waivers import WaiverStatus

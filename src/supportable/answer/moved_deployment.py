@@ -6,6 +6,7 @@ Setting the new release is not enough: facts that belonged to the old one, such 
 from collections.abc import Iterator
 
 from supportable.answer.problems.what_if import suppose_values
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source
@@ -13,7 +14,7 @@ from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.updating import derive_again
-from supportable.facts.vocabulary import per_catalogue, table
+from supportable.facts.vocabulary import table
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.tables.moves import COMPATIBILITY, fields_reset_by

@@ -32,7 +32,8 @@ from supportable.upgrades.catching_up import list_levels
 from supportable.upgrades.pairs import PairStatus, look_up_pair
 from supportable.upgrades.parts import HopChain, Method, PrerequisiteState
 from supportable.upgrades.releases import RELEASE_FIELD_OF, name_level
-from supportable.upgrades.upgrade_paths import is_path_confirmed, view_after
+from supportable.upgrades.routes import view_after
+from supportable.upgrades.upgrade_paths import is_path_confirmed
 
 _RELEASE_FIELDS = frozenset(
     {*target_trials.PRODUCT_FIELDS, *RELEASE_FIELD_OF, "workload.version", WORKLOAD_PRODUCT, CLUSTER_SOFTWARE, NODES, HYPERVISOR, CLOUD}

@@ -30,8 +30,8 @@ from supportable.facts.scopes import KnownValues
 from supportable.upgrades.catching_up import is_behind
 from supportable.upgrades.parts import HopChain, Method, PrerequisiteState
 from supportable.upgrades.releases import RELEASE_FIELD_OF
+from supportable.upgrades.routes import view_after
 from supportable.upgrades.successors import list_advisable
-from supportable.upgrades.upgrade_paths import view_after
 
 TRIES_MAX = 3
 """The number of releases of one product that are tried for each purpose."""

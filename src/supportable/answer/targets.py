@@ -21,8 +21,9 @@ from supportable.answer.target_trials import IN_PLACE, Proposal, ReleaseMove, Re
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
+from supportable.upgrades.routes import view_after
 from supportable.upgrades.successors import Successor
-from supportable.upgrades.upgrade_paths import find_upgrade_path, view_after
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 
 class TargetChooser:

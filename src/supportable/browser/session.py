@@ -37,8 +37,8 @@ from supportable.browser.views import (
 )
 from supportable.errors import SupportableError
 from supportable.evidence.plain_values import Answers
+from supportable.serve.storage.knowledge import has_facts
 from supportable.serve.use_cases import questions
-from supportable.serve.use_cases.intake import has_facts
 from supportable.serve.views.planned_change import PLANNED
 from supportable.serve.views.templates import environment
 from supportable.serve.web.inputs import Input, check_inputs, label_choices

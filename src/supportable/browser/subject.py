@@ -34,7 +34,7 @@ from supportable.evidence.typed_lines import PASTED, split_text
 from supportable.redaction.text import redact_with_accounts
 from supportable.search.query import TEXT_MAX as QUESTION_MAX
 from supportable.serve.refusals import with_problems
-from supportable.serve.storage.knowledge import StoredEvidence
+from supportable.serve.storage.knowledge import StoredEvidence, has_facts
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.web.inputs import MB
 from supportable.serve.work.tasks import UNPACKED_MAX, refuse_several_systems
@@ -121,7 +121,7 @@ def subject_of(advisor: Advisor, text: str, files: Sequence[ChosenFile], as_of: 
     is_long = len(words) > QUESTION_MAX
     if is_long or len(text.strip().splitlines()) > 1:
         reading = _read(pasted)
-        if intake.has_facts(reading.deployment):
+        if has_facts(reading.deployment):
             return _subject_of_evidence(advisor, reading, split_text(text).words, as_of)
         if is_long or reading.has_several_clusters or reading.inventories:
             return _subject_of_evidence(advisor, reading, words="", as_of=as_of)
@@ -210,7 +210,7 @@ def _read(files: Sequence[ChosenFile]) -> Reading:
 
 def _require_facts(reading: Reading, *, accept_mentions: bool = True) -> Reading:
     """Return a reading that has facts, or raise an error that says why it has none. With `accept_mentions`, a mere mention is enough."""
-    if intake.has_facts(reading.deployment) or (accept_mentions and reading.asides.mentioned):
+    if has_facts(reading.deployment) or (accept_mentions and reading.asides.mentioned):
         return reading
     refuse_several_systems(reading)
     no_facts = ErrorDetail("no facts were found, so nothing was checked", hint=_INPUT_HINT)

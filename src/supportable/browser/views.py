@@ -29,7 +29,7 @@ from supportable.errors import UsageError
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.read import Reading
 from supportable.evidence.separating.system_files import system_title
-from supportable.facts.third_party import component_kinds
+from supportable.facts.component_tables import component_kinds
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.policy.question import PolicyQuery
 from supportable.serve.use_cases.fact_rows import FactRow, common_folder, question_forms

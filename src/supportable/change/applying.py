@@ -15,7 +15,8 @@ from supportable.facts import field_names
 from supportable.facts.assembly import assemble
 from supportable.facts.deployment import Deployment, Values, derive, item_of
 from supportable.facts.fact import ABSENT, USER_INPUT, Source, fact_for
-from supportable.facts.fields import FIELDS, THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS
 from supportable.facts.named_components import ResolvedComponent
 from supportable.facts.node_releases import with_own_version
 from supportable.facts.restating import restate

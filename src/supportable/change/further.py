@@ -8,9 +8,10 @@ from supportable.change.parts import Change
 from supportable.errors import SupportableError
 from supportable.evidence.read import Reading
 from supportable.facts.dates import add_days
-from supportable.plan.make import Request, plan
+from supportable.plan.make import plan
 from supportable.plan.model.program_limits import name_product
 from supportable.plan.output.summary import summary_of
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
 

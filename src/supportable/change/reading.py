@@ -18,15 +18,17 @@ from supportable.errors import DeploymentFileError, UsageError, nearest
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.applications import read_application
 from supportable.evidence.names.keys import field_called
+from supportable.evidence.names.named_values import WrittenValue
 from supportable.evidence.names.owned_values import name_releases
-from supportable.evidence.names.written import WrittenValue, read_value
+from supportable.evidence.names.written import read_value
 from supportable.evidence.plain_values import deployment_from
 from supportable.facts.component_tables import products
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import ABSENT, Absence, Absent, Known, Value
 from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_PRODUCT
-from supportable.facts.fields import FIELDS, THIRD_PARTY, UNKNOWN_KEY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS, UNKNOWN_KEY
 from supportable.facts.named_components import ResolvedComponent, resolve_component
 from supportable.facts.restating import restate
 from supportable.facts.updating import stated_fields

@@ -24,7 +24,7 @@ from tempfile import TemporaryDirectory
 from supportable.cli.terminal import MET, NOT_MET, NOTHING, print_note, print_report, require_choice, set_progress, width
 from supportable.errors import UsageError, reason_of
 from supportable.evidence.collectors import collect
-from supportable.evidence.collectors.script import script
+from supportable.evidence.collectors.script import script, windows_script
 from supportable.formatting.words import printable
 
 
@@ -83,7 +83,7 @@ def run(options: argparse.Namespace) -> int:
     if options.windows or (sys.platform == "win32" and not options.list):
         if options.output:
             raise UsageError("on Windows this command does not collect", hint="it prints a PowerShell script: write `> collect.ps1`")
-        print_report(collect.windows_script())
+        print_report(windows_script())
         return MET
     if options.list:
         print_report(collect.table(options.format, width()))

@@ -91,9 +91,10 @@ def _is_evidence(file: Path, paths: list[str]) -> bool:
 
 def _has_reader(file: Path) -> bool:
     """Whether `check` would recognise the file as evidence."""
+    from supportable.evidence.archives.members import LoadedFile
     from supportable.evidence.dispatch import read_file
     from supportable.evidence.file_text import as_evidence
-    from supportable.evidence.opening.walking import LoadedFile, open_bundle
+    from supportable.evidence.opening.walking import open_bundle
 
     try:
         for member in open_bundle(file):

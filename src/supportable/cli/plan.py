@@ -30,7 +30,7 @@ _LEVELS = ("full", "limited")
 
 def arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments of the command."""
-    from supportable.plan.make import FORMATS
+    from supportable.plan.output.formats import FORMATS
 
     parser.add_argument("paths", metavar="PATH", nargs="+", help=SYSTEM_HELP)
     parser.add_argument("--to", metavar="LEVEL", default="full", help="the support level to reach: full or limited (default: full)")
@@ -65,6 +65,9 @@ def run(options: argparse.Namespace) -> int:
     """Plan for one deployment."""
     from supportable.files.save import save_text
     from supportable.plan import make
+    from supportable.plan.model.option_values import parse_field_name, parse_field_values
+    from supportable.plan.output.formats import FORMATS, render
+    from supportable.plan.stages.request import Request
     from supportable.policy.engine.clauses import Level
 
     question = read_policy_query(options)
@@ -72,22 +75,22 @@ def run(options: argparse.Namespace) -> int:
         hint = "name a release with `--want workload.release=RELEASE` or `--want os=RELEASE`"
         raise UsageError(f"`--to` takes a support level, full or limited, and not `{options.to}`", hint=hint)
     terminal.require_choice(options.to, _LEVELS, "target level")
-    terminal.require_choice(options.format, make.FORMATS, "format")
+    terminal.require_choice(options.format, FORMATS, "format")
     outputs = [terminal.parse_output(target, _FORMAT_BY_SUFFIX) for target in options.output]
     described_plan = read_requested_plan(options.paths, question)
     reading = described_plan.reading if described_plan else read_system(options.paths, question)
-    keep = tuple(make.parse_field_name(name, reading.deployment) for name in options.keep)
+    keep = tuple(parse_field_name(name, reading.deployment) for name in options.keep)
     formats = {options.format} | {form for form, _ in outputs}
     # Finding the reasons takes longer than the plan, and the short text has no room for them.
     shows_reasons = options.full or "json" in formats or "html" in formats
-    request = make.Request(
+    request = Request(
         level=Level[options.to.upper()],
         issuers=tuple(options.issuer),
         keep=keep,
-        allow=make.parse_field_values(options.allow, keep, "--allow", reading.deployment),
+        allow=parse_field_values(options.allow, keep, "--allow", reading.deployment),
         cost=Path(options.cost) if options.cost else None,
         certain=options.certain,
-        want=make.parse_field_values(options.want, keep, "--want", reading.deployment),
+        want=parse_field_values(options.want, keep, "--want", reading.deployment),
         in_place=options.in_place,
         ignore_unread=options.ignore_unread,
         path=options.path,
@@ -104,8 +107,8 @@ def run(options: argparse.Namespace) -> int:
     except ContradictionError as error:
         _print_headline(error.headline, options.format)
         raise
-    rendered = [(path, make.render(planned, form, full=options.full)) for form, path in outputs]
-    report = make.render(planned, options.format, terminal.width(), full=options.full)
+    rendered = [(path, render(planned, form, full=options.full)) for form, path in outputs]
+    report = render(planned, options.format, terminal.width(), full=options.full)
     for path, text in rendered:
         save_text(path, text)
     terminal.print_report(report)

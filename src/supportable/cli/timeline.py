@@ -39,7 +39,7 @@ def run(options: argparse.Namespace) -> int:
     """Print the support timeline of one deployment, and write the requested files."""
     from supportable.files.save import save_text
     from supportable.timeline import make
-    from supportable.verdict.spans import EACH_DAY
+    from supportable.verdict.pack_history import EACH_DAY
 
     require_choice(options.format, make.FORMATS, "format")
     outputs = [parse_output(argument, _FORMAT_BY_SUFFIX) for argument in options.output]

@@ -33,7 +33,8 @@ from supportable.facts.fact import (
     spell_value,
 )
 from supportable.facts.field_names import NODES, OS_RELEASE
-from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, THIRD_PARTY, UNCLEAR
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LISTINGS, UNCLEAR
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import mark_namesake_entries
 from supportable.facts.programs import Program

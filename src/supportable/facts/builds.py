@@ -4,7 +4,8 @@ import re
 from bisect import bisect_right
 from typing import NamedTuple
 
-from supportable.facts.vocabulary import per_catalogue, tables_of_all_revisions
+from supportable.facts.catalogue import per_catalogue
+from supportable.facts.vocabulary import tables_of_all_revisions
 
 BUILDS = "builds"
 SERVICE_PACK, CUMULATIVE_UPDATE, ROLLUP = "workload.service_pack", "workload.cumulative_update", "workload.update_rollup"

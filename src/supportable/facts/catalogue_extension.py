@@ -10,7 +10,8 @@ from pickle import loads
 from typing import TypeVar
 
 from supportable.facts.catalogue import SHIPPED, Catalogue, Family, Vocabulary
-from supportable.facts.fields import TOPIC_PREFIX, Field
+from supportable.facts.field_types import Field
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.renaming import rename_fields
 from supportable.facts.shared_names import can_join, displace_fields, is_built_in
 

@@ -9,10 +9,11 @@ from collections.abc import Mapping
 from enum import StrEnum
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import Absence, Value
 from supportable.facts.patterns import matches_wildcard
-from supportable.facts.vocabulary import all_names, per_catalogue, table
+from supportable.facts.vocabulary import all_names, table
 
 FieldValues = Mapping[str, Value | Absence]
 

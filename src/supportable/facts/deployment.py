@@ -27,7 +27,8 @@ from supportable.facts.fact import (
     Value,
 )
 from supportable.facts.field_names import NODE_FIELD_OF, NODE_WORKLOAD_RELEASE, NODES
-from supportable.facts.fields import FIELDS, THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import is_placeholder_name
 from supportable.facts.node_releases import with_own_version
 from supportable.facts.programs import Presence, Program

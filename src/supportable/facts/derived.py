@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from supportable.facts import topic_fields
 from supportable.facts.builds import VERSION, BuildLookup, build_numbers
-from supportable.facts.catalogue import BUILT_IN
+from supportable.facts.catalogue import BUILT_IN, per_catalogue
 from supportable.facts.conditions import Condition, Is, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value
 from supportable.facts.field_names import IN_PROGRESS, ROLLING_UPGRADE
@@ -25,7 +25,7 @@ from supportable.facts.rolling_upgrades import follows_nodes, list_differing_lay
 from supportable.facts.rule_index import RuleIndex
 from supportable.facts.shared_names import displaced_names
 from supportable.facts.topic_fields import Facts
-from supportable.facts.vocabulary import own_vocabularies, per_catalogue, ranked_table
+from supportable.facts.vocabulary import own_vocabularies, ranked_table
 
 IS_LISTED = "it is among the third-party components"
 """The reason recorded when a listed component implies a fact. Stored deployments are matched against it, so it must not change."""

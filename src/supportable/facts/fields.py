@@ -9,11 +9,7 @@ from typing import Any
 
 from supportable.facts.catalogue import SHIPPED, active_scope, per_catalogue
 from supportable.facts.fact import SourceKind
-from supportable.facts.field_types import LISTING_NAMES
-from supportable.facts.field_types import THIRD_PARTY as THIRD_PARTY
-from supportable.facts.field_types import Field as Field
-from supportable.facts.field_types import ListingKind as ListingKind
-from supportable.facts.field_types import OrderKey as OrderKey
+from supportable.facts.field_types import LISTING_NAMES, Field, ListingKind
 
 NOT_SET = "not set"
 """How a yes/no option that has no value is written, because `none` means no."""

@@ -14,7 +14,8 @@ from typing import NamedTuple
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.component_tables import ComponentKind, FieldValues, Product, component_kinds, kind_named, product_named, slug
 from supportable.facts.fact import Fact, Known, Observation, Source, Unknown, fact_for
-from supportable.facts.fields import FIELDS, THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS
 
 KIND, COMPONENT_PRODUCT, MAKER, LOADED = (f"{THIRD_PARTY}.{key}" for key in ("kind", "product", "maker", "loaded"))
 

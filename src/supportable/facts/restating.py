@@ -15,6 +15,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.derived import is_derived, rules_by_field
 from supportable.facts.fact import Absence, Known, Unknown, Value
@@ -33,7 +34,7 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.item_names import item_key
-from supportable.facts.vocabulary import all_names, per_catalogue
+from supportable.facts.vocabulary import all_names
 
 StatedValues = Mapping[str, Value | Absence]
 

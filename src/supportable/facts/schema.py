@@ -8,7 +8,8 @@ from __future__ import annotations
 
 from typing import Any
 
-from supportable.facts.fields import FIELDS, LISTINGS, NOT_SET, THIRD_PARTY, Field
+from supportable.facts.field_types import THIRD_PARTY, Field
+from supportable.facts.fields import FIELDS, LISTINGS, NOT_SET
 from supportable.facts.programs import NAME_MAX, Presence
 
 Schema = dict[str, Any]

@@ -2,8 +2,9 @@
 
 from collections.abc import Iterable
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import Value
-from supportable.facts.vocabulary import per_catalogue, release_date_tables
+from supportable.facts.vocabulary import release_date_tables
 
 
 @per_catalogue

@@ -8,7 +8,8 @@ from __future__ import annotations
 from enum import StrEnum
 from typing import NamedTuple
 
-from supportable.facts.vocabulary import SHOWN_AS, per_catalogue, tables_of_all_revisions
+from supportable.facts.catalogue import per_catalogue
+from supportable.facts.vocabulary import SHOWN_AS, tables_of_all_revisions
 
 
 class ShownBy(StrEnum):

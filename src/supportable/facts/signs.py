@@ -3,9 +3,10 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import Absence, Value
 from supportable.facts.patterns import matches_wildcard
-from supportable.facts.vocabulary import per_catalogue, table
+from supportable.facts.vocabulary import table
 
 KINDS = (
     "agent",

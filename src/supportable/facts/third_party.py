@@ -16,14 +16,12 @@ from supportable.facts.conditions import holds
 from supportable.facts.deployment import Deployment, Values, deployment_of, item_of
 from supportable.facts.fact import ABSENT, Absent, Fact, fact_for
 from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES
-from supportable.facts.fields import THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
 from supportable.facts.named_components import ResolvedComponent, of_kind, of_product, resolve_component, resolve_listed_item
 from supportable.facts.scopes import atoms_of, fits
 from supportable.facts.truth import TRUE
 from supportable.facts.updating import update_deployment
 from supportable.redaction.text import redact
-
-__all__ = ["component_kinds", "component_named", "components_of", "drop_words_of_absence", "is_called", "without_component"]
 
 _ABSENT_PRODUCT = re.compile(r"(?i)(?:without|no) (?:third.party )?(?P<name>.+)")
 

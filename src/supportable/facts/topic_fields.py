@@ -9,12 +9,13 @@ from collections.abc import Mapping, Sequence
 from enum import Enum
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Condition, Is, Order, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value, spell_value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.scopes import fits
 from supportable.facts.shared_names import displaced_names
-from supportable.facts.vocabulary import per_catalogue, table
+from supportable.facts.vocabulary import table
 
 BY_TOPIC = "it follows from a topic that is used"
 BY_UNUSED_TOPIC = "it follows from a topic that is not used"

@@ -13,12 +13,8 @@ from pickle import loads
 from threading import RLock
 from typing import Any, NamedTuple
 
-from supportable.facts.catalogue import BUILT_IN, Catalogue, Scope, active_scope
-from supportable.facts.catalogue import SHIPPED as SHIPPED
-from supportable.facts.catalogue import Family as Family
-from supportable.facts.catalogue import Vocabulary as Vocabulary
-from supportable.facts.catalogue import per_catalogue as per_catalogue
-from supportable.facts.catalogue_extension import extend_catalogue as extend_catalogue
+from supportable.facts.catalogue import BUILT_IN, SHIPPED, Catalogue, Scope, Vocabulary, active_scope, per_catalogue
+from supportable.facts.catalogue_extension import extend_catalogue
 from supportable.facts.renaming import rename_fields
 from supportable.facts.shared_names import displaced_names, is_built_in
 

@@ -261,7 +261,8 @@ def fleet_actions(
 
     @cache
     def planning() -> Planning:
-        from supportable.plan.make import Planning, Request
+        from supportable.plan.make import Planning
+        from supportable.plan.stages.request import Request
 
         on_progress("planning the top actions")
         return Planning(Request(reasons=False), question, topics=topics)

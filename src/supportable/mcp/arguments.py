@@ -18,7 +18,7 @@ from supportable.answer.coverage.other_systems import list_uncovered_systems
 from supportable.errors import DeploymentFileError, ErrorDetail, Place, UsageError, WrittenEvidenceError, nearest
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.acceptance import list_accepted_words
-from supportable.evidence.names.written import PRODUCT_FIELDS
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
 from supportable.evidence.plain_values import deployment_from, with_answers
 from supportable.evidence.read import Reading, read_files
 from supportable.facts.deployment import Deployment

@@ -29,6 +29,7 @@ from supportable.mcp.arguments import UNRECOGNISED_PLACE, reading_of, strict_rea
 from supportable.mcp.replies import REPLY_BYTES_MAX, Reply, size_of, truncate_to_fit
 from supportable.plan import make
 from supportable.plan.output.summary import summary_of
+from supportable.plan.stages.request import Request
 
 RULES_SHOWN, FIELDS_SHOWN, VALUES_SHOWN, ROWS_SHOWN, SOURCES_SHOWN = 8, 12, 8, 4, 2
 """How many items are shown, unless more are requested."""
@@ -174,7 +175,7 @@ class Tools:
         if len(reading.deployment.nodes) > NODES_PLANNED:
             hint = "call `check` with all nodes first, because their number matters; then plan for one node of each kind"
             raise UsageError(f"this tool plans for up to {NODES_PLANNED} nodes", hint=hint)
-        planned = make.plan(reading, make.Request(reasons=False, in_place=in_place), self._advisor.question(as_of))
+        planned = make.plan(reading, Request(reasons=False, in_place=in_place), self._advisor.question(as_of))
         summary = summary_of(planned)
         offers = summary.offers if full else summary.near_offers
         alternatives = [step.title for phase in summary.work for step in phase.instead]

@@ -14,9 +14,12 @@ from supportable.evidence.system_arguments import System, as_reading
 from supportable.files.arguments import Texts, as_day, as_integer, as_text, as_texts, require_type
 from supportable.formatting.words import counted
 from supportable.plan import make
+from supportable.plan.model.option_values import parse_field_name, parse_field_values
+from supportable.plan.output import formats
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import summary_of
 from supportable.plan.schedule.planned import Planned
+from supportable.plan.stages.request import Request
 
 
 class UpgradePlan:
@@ -42,7 +45,7 @@ class UpgradePlan:
     def render(self, form: str = "text", *, width: int = 80, full: bool = False) -> str:
         """Return the plan as text, json, markdown, html, mermaid or ics; `full` adds sources and alternatives."""
         with self._advisor.scope():
-            return make.render(self._planned, as_text("form", form), as_integer("width", width), full=full)
+            return formats.render(self._planned, as_text("form", form), as_integer("width", width), full=full)
 
     def __repr__(self) -> str:
         return f"<UpgradePlan {counted(len(self.steps), 'step')}: {self.answer.headline!r}>"
@@ -75,12 +78,12 @@ def plan_upgrade(
         reading = as_reading("facts", facts)
         if reading.has_several_clusters:
             raise UsageError(reading.unread[0].reason)
-        kept = tuple(make.parse_field_name(name, reading.deployment) for name in as_texts("keep", keep))
-        request = make.Request(
+        kept = tuple(parse_field_name(name, reading.deployment) for name in as_texts("keep", keep))
+        request = Request(
             issuers=tuple(issuer_called(name) for name in as_texts("issuers", issuers)),
             keep=kept,
-            allow=make.parse_field_values(as_texts("allow", allow), kept, "allow", reading.deployment),
-            want=make.parse_field_values(as_texts("want", want), kept, "want", reading.deployment),
+            allow=parse_field_values(as_texts("allow", allow), kept, "allow", reading.deployment),
+            want=parse_field_values(as_texts("want", want), kept, "want", reading.deployment),
             in_place=bool(in_place),
             ignore_unread=bool(ignore_unread),
             until=last_day,

@@ -13,20 +13,13 @@ from supportable.answer.answer import Answer
 from supportable.answer.evaluation.same_facts import identify_facts
 from supportable.answer.moved_deployment import with_new_releases
 from supportable.answer.programs.main_program import with_named_programs
-from supportable.answer.recommendation import YEARS as YEARS
 from supportable.checking.check import check_reading
 from supportable.checking.instances import rank_instances
 from supportable.evidence.read import Reading, read_evidence
-from supportable.facts.dates import years_after as years_after
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only
-from supportable.plan.model.loading import load_model as load_model
-from supportable.plan.model.option_values import parse_field_name as parse_field_name
-from supportable.plan.model.option_values import parse_field_values as parse_field_values
-from supportable.plan.output.formats import FORMATS as FORMATS
-from supportable.plan.output.formats import render as render
 from supportable.plan.schedule.ended_targets import without_ended
 from supportable.plan.schedule.in_place import find_barriers
 from supportable.plan.schedule.planned import Planned
@@ -35,9 +28,8 @@ from supportable.plan.stages.horizon import find_nearer_horizon
 from supportable.plan.stages.kept_updates import drop_alternatives_through_kept, exclude_ways_through_kept, find_kept_obstacles
 from supportable.plan.stages.order import check_each_state, put_in_order
 from supportable.plan.stages.report import gather_report, without_steps
-from supportable.plan.stages.request import Request as Request
+from supportable.plan.stages.request import Request
 from supportable.plan.stages.scope import apply_limits
-from supportable.plan.stages.scope import make_planner as make_planner
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import find_start
 from supportable.plan.stages.targets import choose_targets

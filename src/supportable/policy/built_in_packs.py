@@ -7,9 +7,10 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from supportable.facts import vocabulary
-from supportable.facts.catalogue import BUILT_IN, Scope
-from supportable.facts.fields import FIELDS, Field
+from supportable.facts import catalogue, vocabulary
+from supportable.facts.catalogue import BUILT_IN, Scope, Vocabulary, per_catalogue
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS
 from supportable.facts.renaming import rename_fields
 from supportable.facts.shared_names import displaced_names, is_built_in, without_displacing
 from supportable.policy.engine.clauses import Pack
@@ -34,7 +35,7 @@ def load_with_displaced_fields(name: str, load: Callable[[], Pack]) -> Pack:
     return rename_fields(pack, displaced)
 
 
-@vocabulary.per_catalogue
+@per_catalogue
 def built_in_packs_are_unaffected() -> bool:
     """Return whether the built-in packs mean the same with the added vocabularies as without them."""
     if displaced_names():
@@ -46,7 +47,7 @@ def built_in_packs_are_unaffected() -> bool:
         return True
     # A built-in table takes its rows from all releases that cite its document.
     tables = vocabulary.tables_of_all_revisions(vocabulary.RELEASE_DATES)
-    built_in_count = sum(map(_has_dates, vocabulary.SHIPPED))
+    built_in_count = sum(map(_has_dates, catalogue.SHIPPED))
     return _documents_in(tables[:built_in_count]).isdisjoint(_documents_in(tables[built_in_count:]))
 
 
@@ -62,7 +63,7 @@ def _keeps_meaning(before: Field, after: Field) -> bool:
     return not before.ordered or set(before.families) <= set(after.families)
 
 
-def _has_dates(loaded: vocabulary.Vocabulary) -> bool:
+def _has_dates(loaded: Vocabulary) -> bool:
     return vocabulary.RELEASE_DATES in dict(loaded.tables)
 
 

@@ -17,6 +17,7 @@ from pickle import loads
 from typing import Any
 
 from supportable.facts import vocabulary
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.dates import NO_DATE
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.shared_names import displaced_names
@@ -237,7 +238,7 @@ def _prechecks_name(days: PackCalendar, as_of: str, known: str) -> str:
     return "heads-{}-{}".format(*days.period(as_of, known))
 
 
-@vocabulary.per_catalogue
+@per_catalogue
 def _catalogue_stamp() -> str:
     """Return a fingerprint of the parts of the catalogue that affect compilation."""
     fields = (*FIELDS.values(), *(topic for topic in TOPICS.values() if topic.kind != "boolean"))

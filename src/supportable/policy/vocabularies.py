@@ -15,8 +15,8 @@ from zlib import adler32, crc32
 
 from supportable.errors import ErrorDetail, PackError
 from supportable.facts import vocabulary
-from supportable.facts.catalogue import BUILT_IN, Scope
-from supportable.facts.vocabulary import Vocabulary
+from supportable.facts.catalogue import BUILT_IN, SHIPPED, Scope, Vocabulary
+from supportable.facts.catalogue_extension import extend_catalogue
 from supportable.files.cache import PARSER_FOLDERS, CacheEntries, cache_folder, stamp_of
 from supportable.policy.folders import pack_files
 from supportable.policy.folders.installed_dates import dates_stamp, files_in_use
@@ -30,11 +30,11 @@ def load_shipped() -> None:
     cached = entries.load("vocabulary")
     if cached is None:
         shipped = _parse(_read_files(folders), words=False)
-        vocabulary.extend_catalogue(BUILT_IN, shipped)
+        extend_catalogue(BUILT_IN, shipped)
         entries.save("vocabulary", (shipped, BUILT_IN.fields, BUILT_IN.topics, BUILT_IN.listings))
     else:
         shipped, BUILT_IN.fields, BUILT_IN.topics, BUILT_IN.listings = cached
-    vocabulary.SHIPPED[:] = shipped
+    SHIPPED[:] = shipped
 
 
 @cache
@@ -50,10 +50,10 @@ def load_shipped_words() -> None:
             tables = Scope(BUILT_IN).run(parse_word_tables, _read_files(folders))
             entries.save("words", tables)
         completed = []
-        for shipped, word_tables in zip(vocabulary.SHIPPED, tables, strict=True):
+        for shipped, word_tables in zip(SHIPPED, tables, strict=True):
             all_tables = dict(shipped.tables) | dict(word_tables)
             completed.append(shipped._replace(tables=tuple(all_tables.items())))
-        vocabulary.SHIPPED[:] = completed
+        SHIPPED[:] = completed
 
 
 def _shipped_folders() -> list[str]:
@@ -78,7 +78,7 @@ def load_vocabularies(extra: Sequence[Path | str]) -> None:
     user_folders = _with_vocabulary([str(folder) for folder in folders if folder.parent != pack_files.SHIPPED])
     if not user_folders:
         return
-    entries = _open_cache(user_folders, [shipped.digest for shipped in vocabulary.SHIPPED])
+    entries = _open_cache(user_folders, [shipped.digest for shipped in SHIPPED])
     with vocabulary.LOCK:
         vocabularies = entries.load("vocabulary")
         if vocabularies is None:

@@ -6,11 +6,12 @@ An own cycle takes the place of ours for its releases. Ours stay for all others:
 from collections.abc import Sequence
 
 from supportable.facts import vocabulary
+from supportable.facts.catalogue import per_catalogue
 from supportable.program_dates.records import Cycle, OwnDates, ProductCycles, ProgramProduct, begins_with, is_catch_all, numbers_of
 from supportable.program_dates.table import ProgramTable, shipped_table
 
 
-@vocabulary.per_catalogue
+@per_catalogue
 def known_table() -> ProgramTable:
     """Return a table that knows the names of the shipped products and of the user's. Only `table_in_use` also has the renewed dates."""
     return with_own_dates(shipped_table())
@@ -21,7 +22,7 @@ def is_listed_product(product: object) -> bool:
     return product in _map_own_cycles()
 
 
-@vocabulary.per_catalogue
+@per_catalogue
 def _map_own_cycles() -> dict[str, tuple[Cycle, ...]]:
     return {entry.product.id: entry.cycles for entry in vocabulary.table("programs")}
 

@@ -16,11 +16,10 @@ from supportable.answer.problems.failures import describe_failure
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import describe_fact_ref, format_fact, how_to_collect
 from supportable.facts.attestations import AttestationAge, attestation_ages
-from supportable.facts.fact import Known, Source, Unknown
+from supportable.facts.fact import FactUsed, Known, Source, Unknown
 from supportable.facts.fields import LISTINGS
 from supportable.facts.truth import Truth
 from supportable.formatting.words import counted, day_in_words, days_in_words, joined, printable, shortened
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.report import content_parts
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus

@@ -13,11 +13,10 @@ from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.output.json import answer_to_json
 from supportable.evidence.output.formatting import how_to_collect
 from supportable.facts.attestations import attestation_ages
-from supportable.facts.fact import Known
+from supportable.facts.fact import FactUsed, Known
 from supportable.facts.fields import LISTINGS
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.deciding import DecidingFacts
 from supportable.verdict.expired_rows import find_expired_rows
 from supportable.verdict.judge import Finding, Verdict

@@ -29,7 +29,8 @@ from supportable.evidence.output.formatting import summarise_files_read
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, Fact, Source, Unknown
 from supportable.facts.field_names import NODES
-from supportable.facts.fields import THIRD_PARTY, sort_field_names
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import sort_field_names
 from supportable.formatting.words import and_more, joined
 from supportable.report.content_parts import DetailedReport
 from supportable.report.fact_words import fact_label, is_derived, value_in_words

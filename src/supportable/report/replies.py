@@ -15,7 +15,8 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.locations import name_nodes
 from supportable.answer.output.follow_up import NO_FOLLOW_UP, FollowUp, InputAddition, OpenPoint
 from supportable.evidence.names import name_of
-from supportable.evidence.names.written import PRODUCT_FIELDS, absent_text
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
+from supportable.evidence.names.written import absent_text
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (

@@ -12,9 +12,8 @@ from urllib.parse import quote
 
 from supportable.answer.judgement import Judgement
 from supportable.errors import SupportableError
-from supportable.facts.fact import USER_INPUT, Source
+from supportable.facts.fact import USER_INPUT, FactUsed, Source
 from supportable.formatting.words import printable
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
 from supportable.verdict.words import name_fact
 

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from supportable.evidence.names.acceptance import can_accept, complete_word, spell_name
 from supportable.evidence.names.applications import is_unknown_software
 from supportable.evidence.names.keys import label
-from supportable.evidence.names.written import PRODUCT_FIELDS
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import ACCEPT_UNCHECKED, FIELDS, LOOSE_VERSION, TOPICS

@@ -15,9 +15,10 @@ from typing import NamedTuple
 from supportable.evidence.names import full_name_of
 from supportable.evidence.names.parsing import ParsedText, read_text
 from supportable.evidence.names.table import word_list_lines
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import per_catalogue, table
+from supportable.facts.vocabulary import table
 from supportable.search.scope import SCOPE_FIELDS
 
 TEXT_MAX = 4_000

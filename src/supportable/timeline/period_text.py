@@ -19,7 +19,7 @@ from supportable.formatting.words import day_in_words, days_in_words, printable
 from supportable.policy.tables.products import minor_release_rules
 from supportable.policy.tables.release_dates import GRACE_DAYS
 from supportable.timeline.answers import AnswerPeriod, AnswerTimeline
-from supportable.verdict.spans import EACH_DAY
+from supportable.verdict.pack_history import EACH_DAY
 
 FOOTNOTE = "Each period is the result of `check` for today's configuration, with the usual assumptions. Vendors may change their dates."
 

@@ -15,7 +15,8 @@ from supportable.verdict import words
 from supportable.verdict.dated_events import PolicyEvent
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import ChangeCause
-from supportable.verdict.spans import EACH_DAY, IssuerTimeline, Timeline, VerdictChange, VerdictSpan
+from supportable.verdict.pack_history import EACH_DAY
+from supportable.verdict.spans import IssuerTimeline, Timeline, VerdictChange, VerdictSpan
 
 MAY_CHANGE = "the status may still change"
 

@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.field_names import (
     CLUSTER_SOFTWARE,
     HYPERVISOR,
@@ -20,7 +21,6 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues, truth_for
 from supportable.facts.truth import FALSE
 from supportable.facts.updating import DEPENDENT_FIELDS
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.moves import fields_reset_by
 from supportable.policy.tables.products import makers
 

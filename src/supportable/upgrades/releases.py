@@ -10,6 +10,7 @@ from __future__ import annotations
 from functools import partial
 
 from supportable.evidence.names import name_of
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Order, holds
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
@@ -17,7 +18,6 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.truth import TRUE
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.procedures import NumberedRelease, NumberedReleases, numbered_releases
 
 RELEASE_FIELD_OF = {

@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Is, holds
 from supportable.facts.dates import NO_DATE
 from supportable.facts.fact import Absence, Value
@@ -18,7 +19,7 @@ from supportable.facts.fields import family_of
 from supportable.facts.scopes import KnownValues, atoms_of
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.truth import FALSE
-from supportable.facts.vocabulary import per_catalogue, table
+from supportable.facts.vocabulary import table
 from supportable.policy.tables.moves import CHANGES
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases

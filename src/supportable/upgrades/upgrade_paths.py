@@ -21,8 +21,7 @@ from supportable.policy.tables.procedures import Procedure, procedures, upgrade_
 from supportable.upgrades.parts import Hop, HopChain, Prerequisite, PrerequisiteState
 from supportable.upgrades.prerequisites import UpgradeSituation, fit_procedure, prerequisites_of
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, is_next, releases_between
-from supportable.upgrades.routes import changed_field, find_detour, find_route
-from supportable.upgrades.routes import view_after as view_after
+from supportable.upgrades.routes import changed_field, find_detour, find_route, view_after
 
 
 def find_upgrade_path(

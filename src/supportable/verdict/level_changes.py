@@ -14,7 +14,6 @@ from supportable.policy.engine.clauses import Clause, Level, Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS
 from supportable.policy.engine.evaluate import evaluate
 from supportable.verdict.dated_events import PolicyEvent, list_events
-from supportable.verdict.expired_rows import rows_consulted as rows_consulted
 from supportable.verdict.judge import OUTCOME_BY_CODE, Verdict
 from supportable.verdict.moments import DatedVerdict
 

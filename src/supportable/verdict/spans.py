@@ -24,8 +24,7 @@ from supportable.policy.question import PolicyQuery
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import ChangeCause, find_change_causes
 from supportable.verdict.moments import DatedVerdict, PackState
-from supportable.verdict.pack_history import EACH_DAY as EACH_DAY
-from supportable.verdict.pack_history import PackHistory
+from supportable.verdict.pack_history import EACH_DAY, PackHistory
 from supportable.verdict.pack_runs import PackRun, run_pack
 from supportable.verdict.waivers import check_waivers, waive
 

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from supportable.evidence.output.formatting import format_fact
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.conditions import All, Any, Condition, Is, Some, walk
-from supportable.facts.fact import Known
+from supportable.facts.fact import FactUsed, Known
 from supportable.facts.fields import LISTINGS
 from supportable.facts.third_party import components_of
 from supportable.facts.truth import FALSE
@@ -16,7 +16,6 @@ from supportable.formatting.words import counted, printable
 from supportable.policy.engine.clauses import Basis, Citation, Clause, Pack, Tier
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.expired_rows import find_expired_rows
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.nearest_rows import NearRow, near_rows

@@ -18,9 +18,9 @@ from supportable.answer.problem import Problem
 from supportable.answer.status import Status
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import describe_fact_ref
+from supportable.facts.fact import FactUsed
 from supportable.formatting.words import and_more, counted, days_in_words, printable, wrap_lines
 from supportable.policy.engine.clauses import Level
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.report.content import fact_lines, list_gaps
 from supportable.verdict.words import cite_clause, describe_strict_level
 from supportable.waivers.rule_changes import BlockingRule, VendorBlockers, list_verdicts_at_level

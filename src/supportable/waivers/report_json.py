@@ -12,9 +12,9 @@ from typing import Any
 
 from supportable.answer.judgement import Judgement
 from supportable.evidence.output.formatting import format_fact
+from supportable.facts.fact import FactUsed
 from supportable.formatting.words import printable
 from supportable.policy.engine.clauses import Level
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding
 from supportable.verdict.words import answer_for_programs, cite_clause
 from supportable.waivers.rule_changes import BlockingRule, RuleChange, VendorBlockers, list_verdicts_at_level

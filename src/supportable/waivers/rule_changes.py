@@ -15,9 +15,9 @@ from typing import NamedTuple
 
 from supportable.facts.conditions import All, Condition, Matrix, Not
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import FactUsed
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN, NOT_APPLICABLE, Compiled, Outcomes, rank_outcomes
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.verdict.judge import Finding, Verdict, judge
 from supportable.verdict.pack_runs import evaluate_clause, judge_by_reference
 from supportable.verdict.waivers import WaiverStatus, waive

@@ -6,6 +6,7 @@ import yaml
 from shipped import CACHE
 from supportable import Advisor, read_files
 from supportable.plan import make
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 from ways_in import as_values, fleet_statuses
 
@@ -56,7 +57,7 @@ def test_a_fleet_agrees_for_clusters_and_single_machines(command, tmp_path):
 def test_a_plan_installs_the_release_that_the_fix_names(system, target):
     """The end of that minor release is no reason to migrate."""
     reading = read_files({"a.yaml": yaml.safe_dump(as_values(*database(system))).encode()})
-    request = make.Request(reasons=False, until="2028-12-31")
+    request = Request(reasons=False, until="2028-12-31")
     advice = make.plan(reading, request, PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)).advice
     steps = [(done.step.field, done.step.values[0]) for phase in advice.phases for done in phase.steps]
 

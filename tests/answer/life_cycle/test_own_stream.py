@@ -7,6 +7,8 @@ from supportable import Advisor, read_files
 from supportable.evidence.waiver import Ending, Waiver
 from supportable.facts.fact import Source
 from supportable.plan import make
+from supportable.plan.output.formats import render
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
 DAY, MAJOR = "2026-12-31", "2032-05-31"
@@ -24,8 +26,8 @@ def checked(*lines, day=DAY):
 
 
 def planned(*lines):
-    plan = make.plan(cluster(*lines), make.Request(reasons=False), PolicyQuery(as_of=DAY, known=DAY, cache=CACHE))
-    return " ".join(make.render(plan, "text").split())
+    plan = make.plan(cluster(*lines), Request(reasons=False), PolicyQuery(as_of=DAY, known=DAY, cache=CACHE))
+    return " ".join(render(plan, "text").split())
 
 
 @pytest.mark.parametrize(

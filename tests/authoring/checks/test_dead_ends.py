@@ -8,8 +8,8 @@ from shipped import shipped_packs
 from supportable.authoring.checks.dead_ends import dead_ends
 from supportable.authoring.testing.witnesses import deployment_from
 from supportable.cli import main
-from supportable.plan.make import load_model
 from supportable.plan.model.cost_model import CostModel
+from supportable.plan.model.loading import load_model
 from supportable.policy.load import prepare
 from supportable.verdict.judge import judge
 

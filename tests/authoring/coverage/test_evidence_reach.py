@@ -13,7 +13,8 @@ from supportable.evidence.dispatch import read_file
 from supportable.evidence.file_text import as_evidence
 from supportable.evidence.readers.yielded import YIELDED_FIELDS
 from supportable.facts.conditions import All, Any, Is, Not
-from supportable.facts.fields import FIELDS, THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE
 from supportable.facts.vocabulary import table
 

@@ -18,7 +18,8 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_file import READER
 from supportable.facts.assembly import assemble
 from supportable.facts.fact import ABSENT, Known
-from supportable.facts.fields import FIELDS, THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.load import prepare
 from supportable.policy.packs import load_pack

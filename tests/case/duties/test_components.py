@@ -13,7 +13,8 @@ from cases import SINCE, at
 from supportable.case.log.command_types import PerformAct, RecordEntry
 from supportable.case.log.commands import make_event, make_opening_event
 from supportable.case.log.state import ledger_of
-from supportable.facts.third_party import component_kinds, component_named
+from supportable.facts.component_tables import component_kinds
+from supportable.facts.third_party import component_named
 
 DAY = "--as-of 2026-12-18 --known 2026-12-26 --issue x --related yes --name c"
 SQL = "workload: {product: SQL Server 2022, edition: standard, topology: FCI}\ncluster: WSFC\nos: Windows Server 2022\n"

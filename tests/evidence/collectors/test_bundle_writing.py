@@ -11,8 +11,9 @@ import time
 import pytest
 
 from supportable.errors import SupportableError, UsageError
+from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.collectors.bundle_writing import save_bundle
-from supportable.evidence.opening.walking import LoadedFile, open_bundle
+from supportable.evidence.opening.walking import open_bundle
 
 MEMBERS = (("MANIFEST.json", b"{}"), ("commands/a.txt", b"a\n"), ("files/etc/b", b"\xff\n"))
 

@@ -14,12 +14,13 @@ from hypothesis import strategies as st
 
 from supportable.cli import main
 from supportable.errors import EvidenceError
+from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.collectors.collect import collect
 from supportable.evidence.collectors.items import CollectorItem, Copy, RunCommand
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.file_text import text_of
 from supportable.evidence.layouts.manifest import SCHEMA, CollectedItem, Manifest, parse_manifest, write_manifest
-from supportable.evidence.opening.walking import LoadedFile, open_bundle
+from supportable.evidence.opening.walking import open_bundle
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.gathered.collected_manifest import READER
 from supportable.evidence.readers.reader import Evidence

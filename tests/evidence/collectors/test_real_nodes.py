@@ -15,8 +15,9 @@ from fenced_clusters import Design, write_bans, write_devices
 from prerequisites import program
 from real_cluster import COMMAND, Cluster, alone, cluster_script
 from shell_collecting import SHELLS, facts_of, tools_of
+from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.collectors.shell import shell_script
-from supportable.evidence.opening.walking import LoadedFile, open_bundle
+from supportable.evidence.opening.walking import open_bundle
 from supportable.evidence.read import Reading, read_evidence, read_files
 from supportable.facts.fact import ABSENT, Known, ReportUse, Unknown
 from team_server import until_judged

@@ -38,7 +38,7 @@ from pathlib import Path
 import pytest
 
 from command_runs import json_answer
-from supportable.evidence.collectors.collect import windows_script
+from supportable.evidence.collectors.script import windows_script
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.databases.sql_server_results import COLUMNS
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject

@@ -15,7 +15,7 @@ import tree_sitter
 import tree_sitter_powershell
 
 from supportable.cli import main
-from supportable.evidence.collectors.collect import windows_script
+from supportable.evidence.collectors.script import windows_script
 from supportable.evidence.read import read_evidence
 from supportable.facts.fact import Absent, Known, Unknown
 

@@ -10,9 +10,10 @@ from supportable.evidence.names import parse_names
 from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.index import name_index
 from supportable.evidence.names.pieces import STANDALONE_FIELDS
-from supportable.evidence.names.table import SERIES, name_table
+from supportable.evidence.names.table import name_table
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
+from supportable.facts.vocabulary import SERIES
 
 NAMES = [
     (field, value, name.strip())

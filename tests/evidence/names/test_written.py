@@ -10,7 +10,8 @@ import yaml
 from supportable import Advisor, deployment_from
 from supportable.errors import DeploymentFileError
 from supportable.evidence.exported_values import values_from
-from supportable.evidence.names.written import PRODUCT_FIELDS, read_value
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
+from supportable.evidence.names.written import read_value
 from supportable.evidence.plain_values import with_answers
 from supportable.facts import snapshot
 from supportable.facts.fact import ABSENT

@@ -25,8 +25,9 @@ from hypothesis import strategies as st
 from fixed_day import REAL_CLOCK
 from supportable.errors import EvidenceError, UsageError
 from supportable.evidence.archives import members
+from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.opening import walking
-from supportable.evidence.opening.walking import LoadedFile, open_bundle
+from supportable.evidence.opening.walking import open_bundle
 from supportable.evidence.readers.reader import UnopenedFile
 
 MIB = 1024 * 1024

@@ -10,9 +10,10 @@ from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.configurations import ConfigurationCollector
 from supportable.fleet.engines.levels import TargetLevelJudge
 from supportable.fleet.planning.configurations import FactCodes
-from supportable.plan.make import load_model
+from supportable.plan.model.loading import load_model
+from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import RequirementSet, SearchSpace
+from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.undecided import with_placeholders

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from supportable.cli import main
-from supportable.plan.make import load_model
+from supportable.plan.model.loading import load_model
 
 pytestmark = pytest.mark.quick
 

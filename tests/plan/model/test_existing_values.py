@@ -12,8 +12,9 @@ from supportable.facts.deployment import Deployment, Item, Listing, deployment_o
 from supportable.facts.fact import Known
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
-from supportable.plan.make import load_model
-from supportable.plan.search.search_space import RequirementSet, SearchSpace
+from supportable.plan.model.loading import load_model
+from supportable.plan.search.requirements import RequirementSet
+from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.upgrades.releases import releases_for
 

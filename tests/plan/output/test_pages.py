@@ -23,6 +23,7 @@ from supportable.formatting.mermaid import mermaid_label
 from supportable.formatting.words import printable
 from supportable.plan import make
 from supportable.plan.output.details import build_details
+from supportable.plan.output.formats import FORMATS, render
 from supportable.plan.output.path_pictures import OUT, Row, lay_out_rollout
 from supportable.plan.output.path_words import clause_name, describe_ranges, describe_rollout, list_step_deadlines, state_at
 from supportable.plan.path.deadlines import LastDay
@@ -30,6 +31,7 @@ from supportable.plan.path.path import EvaluatedState, RolloutStep, Stage, StepC
 from supportable.plan.path.path import Rollout as Way
 from supportable.plan.path.tasks import VALIDATED_BY
 from supportable.plan.schedule.planned import Planned
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
 SCENARIOS = Path(__file__).parents[2] / "scenarios"
@@ -50,7 +52,7 @@ def planned(name: str) -> Planned:
     }
     if name == "together":
         return as_single_stage(planned("roll"))
-    wish = make.Request(path=True, issuers=() if name in (*evidence, "what-runs") else ("microsoft",))
+    wish = Request(path=True, issuers=() if name in (*evidence, "what-runs") else ("microsoft",))
     if name == "no-way":
         wish = wish._replace(keep=("cluster.fencing_enabled",))
     if name == "what-runs":
@@ -101,7 +103,7 @@ def renamed(name: str) -> Path:
 
 @lru_cache
 def rendered(name: str, form: str) -> str:
-    return make.render(planned(name), form, full=True)
+    return render(planned(name), form, full=True)
 
 
 def read_back(text: str, form: str) -> str:
@@ -214,7 +216,7 @@ def test_the_page_is_self_contained(name):
 
 def test_evidence_never_becomes_markup():
     """Hostile deployment and node names are escaped in every format, and no control character is output."""
-    for form in make.FORMATS:
+    for form in FORMATS:
         made = rendered("hostile", form)
         assert not re.search(r"[\x00-\x08\x0b-\x1f\x7f]", made.replace("\r\n", "\n")), form
     assert "<b>x" not in rendered("hostile", "html") and "<i>&" not in rendered("hostile", "html")
@@ -238,7 +240,7 @@ _GRAMMAR = re.compile(
 @pytest.mark.parametrize("full", [False, True])
 def test_every_line_of_the_diagram_is_valid_mermaid(name, full):
     """Every line matches the Mermaid grammar, labels contain no Mermaid syntax, and arrows connect declared nodes."""
-    lines = make.render(planned(name), "mermaid", full=full).splitlines()
+    lines = render(planned(name), "mermaid", full=full).splitlines()
     for line in lines:
         assert _GRAMMAR.fullmatch(line), line
     skeletons = [re.sub(_LABEL, "", line).strip() for line in lines[1:] if not line.strip().startswith("classDef")]
@@ -343,16 +345,16 @@ def test_the_calendar_has_an_event_for_each_deadline():
     assert before.path is not None
     path = dated(before.path, ["2027-01-15", None, "2027-03-15", None, None, None, None, "2029-01-09"])
     with_days = before._replace(path=path)
-    text = make.render(with_days, "ics")
+    text = render(with_days, "ics")
     events = [event for event in Calendar.from_ical(text).walk() if event.name == "VEVENT"]
 
     days = [event["DTSTART"].dt.isoformat() for event in events]
     assert days == [DAY, *(deadline.day for deadline in list_step_deadlines(path)), "2029-01-09", "2034-11-14"]
     assert len({str(event["UID"]) for event in events}) == 5 and "witness" in events[3]["SUMMARY"] + events[3]["DESCRIPTION"]
     assert all(str(deadline.step) in event["SUMMARY"] for deadline, event in zip(list_step_deadlines(path), events[1:], strict=False))
-    assert make.render(with_days, "ics") == text and "\r\n" in text
+    assert render(with_days, "ics") == text and "\r\n" in text
     for form in FORMS:
-        assert ("2027-03-15" if form == "json" else "15 March 2027") in " ".join(make.render(with_days, form, full=True).split())
+        assert ("2027-03-15" if form == "json" else "15 March 2027") in " ".join(render(with_days, form, full=True).split())
     drawn = lay_out_rollout(path)
     assert drawn is not None and [(due.day, due.step) for due in drawn.dues] == [("2027-01-15", 1), ("2027-03-15", 3)]
     assert "VJOURNAL" in rendered("no-way", "ics")
@@ -361,8 +363,8 @@ def test_the_calendar_has_an_event_for_each_deadline():
 
 def test_the_same_plan_gives_the_same_bytes():
     """No format has a clock, a random order or a path of this machine in it."""
-    for form in make.FORMATS:
-        again = make.render(planned("roll"), form, full=True)
+    for form in FORMATS:
+        again = render(planned("roll"), form, full=True)
         assert again == rendered("roll", form)
         assert str(SCENARIOS) not in again
     lines = (line for name in ("whole", "roll", "together") for line in rendered(name, "text").splitlines())

@@ -10,11 +10,14 @@ import pytest
 from shipped import CACHE
 from supportable.facts.deployment import Item, Listing, deployment_of, values_of
 from supportable.facts.fact import Absent, Known
-from supportable.plan.make import Request, load_model, plan
+from supportable.plan.make import plan
 from supportable.plan.model.cost_model import CostModel
+from supportable.plan.model.loading import load_model
 from supportable.plan.path.path import Rollout, plan_rollout
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.search_space import RequirementSet, SearchSpace
+from supportable.plan.search.requirements import RequirementSet
+from supportable.plan.search.search_space import SearchSpace
+from supportable.plan.stages.request import Request
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.load import load_packs, prepare

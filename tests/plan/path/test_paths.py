@@ -15,14 +15,16 @@ from supportable.facts.fact import Known
 from supportable.facts.truth import Truth
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems
-from supportable.plan.model.cost_model import CompatibilityRule, CostModel, FieldMove, Price, WorkKind
+from supportable.plan.model.cost_model import CostModel, Price, WorkKind
 from supportable.plan.model.parse_cost_model import EMPTY_MODEL, parse_overrides
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.path.path import plan_rollout
 from supportable.plan.path.tasks import VALIDATED_BY, RolloutTasks
-from supportable.plan.search.search_space import RequirementSet, SearchSpace
+from supportable.plan.search.requirements import RequirementSet
+from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Level, Pack, select
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, compile_pack
+from supportable.policy.tables.moves import CompatibilityRule, FieldMove
 from supportable.verdict.judge import Verdict
 from supportable.verdict.pack_history import PackHistory
 from supportable.verdict.pack_runs import PackRun, judge_by_reference

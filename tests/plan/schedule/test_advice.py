@@ -12,10 +12,10 @@ from supportable.evidence.read import read_evidence
 from supportable.facts.dates import add_days
 from supportable.facts.fact import ABSENT
 from supportable.plan import make
-from supportable.plan.make import Request
 from supportable.plan.output import text
 from supportable.plan.output.summary import summary_of
 from supportable.plan.schedule.longest import GAIN_DAYS
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 from supportable.policy.tables.defaults import AS_REQUIRED, defaults
 

@@ -22,12 +22,13 @@ from supportable.facts.field_names import (
     WORKLOAD_RELEASE,
 )
 from supportable.facts.truth import UNKNOWN
-from supportable.plan.make import Planning, Request
+from supportable.plan.make import Planning
 from supportable.plan.path.deadlines import ExpiryFinder
 from supportable.plan.schedule.due_dates import Deadline, earliest
 from supportable.plan.schedule.phases import DueWork
 from supportable.plan.schedule.postponing import with_postponed
 from supportable.plan.search.requirements import RequirementSet
+from supportable.plan.stages.request import Request
 from supportable.policy.engine.clauses import Level, select
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.question import PolicyQuery

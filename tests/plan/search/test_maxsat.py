@@ -9,12 +9,13 @@ import pytest
 
 from plan_cases import deployment_for, faulty_copies
 from shipped import shipped_packs
-from supportable.plan.make import load_model
+from supportable.plan.model.loading import load_model
 from supportable.plan.search import maxsat
 from supportable.plan.search.alternatives import find_equally_cheap
 from supportable.plan.search.conflicts import find_conflict
+from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import RequirementSet, SearchSpace
+from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.load import prepare
 from supportable.verdict.judge import judge

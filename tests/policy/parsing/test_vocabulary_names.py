@@ -15,6 +15,7 @@ from supportable.answer.notes.hints import how_to_find
 from supportable.errors import PackError
 from supportable.evidence.readers import READERS, open_reader
 from supportable.facts import vocabulary
+from supportable.facts.catalogue import Vocabulary
 from supportable.facts.fields import FIELDS, LISTINGS, TOPICS
 from supportable.policy.folders.pack_files import BASE, SHIPPED
 from supportable.policy.parsing.parse_vocabulary import parse_vocabularies
@@ -23,7 +24,7 @@ FAMILY = "values: {nodes.os.release: [{family: acme, name: 'Acme {release}', %s}
 FIELD = "fields: {cluster.acme: {meaning: x, %s}}"
 
 
-def parsed(text: str) -> vocabulary.Vocabulary:
+def parsed(text: str) -> Vocabulary:
     """The vocabulary of a pack with this one file."""
     return parse_vocabularies([[("acme/pack.yaml", b"{pack: acme, issuer: acme}"), ("acme/vocabulary.yaml", text.encode())]])[0]
 

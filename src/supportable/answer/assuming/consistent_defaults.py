@@ -13,11 +13,10 @@ from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Unknown
+from supportable.facts.fact import FactUsed, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.unclear_inputs import fields_without_default
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.tables.products import minor_release_rules
 
 ROUNDS_MAX = 25

@@ -12,6 +12,7 @@ from typing import NamedTuple
 
 from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.locations import UNNAMED
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.collapsed_nodes import CollapsedNodes, keeping_count
 from supportable.facts.deployment import Deployment, Item, Listing, item_of, values_of
 from supportable.facts.derived import is_derived
@@ -19,7 +20,6 @@ from supportable.facts.fact import Absence, Fact, Source, Unknown, Value, fact_f
 from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.scopes import fits, is_ruled_out
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.defaults import AsRequired, Default, defaults, fewest_nodes
 from supportable.policy.tables.versions import has_build, is_shown_current
 

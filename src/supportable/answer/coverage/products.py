@@ -14,16 +14,17 @@ from supportable.answer.evaluation.identical_nodes import with_derived
 from supportable.answer.problems.sentences import point_release_name
 from supportable.answer.stack_row import Layer
 from supportable.evidence.names import issuer_name, name_of, name_service_pack
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.component_tables import component_kinds, products
 from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.fact import ABSENT, Source
 from supportable.facts.field_names import CLOUD, HYPERVISOR, OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS
 from supportable.facts.named_components import LOADED, resolve_listed_item
 from supportable.facts.node_releases import with_own_version
 from supportable.facts.scopes import fits
 from supportable.facts.third_party import components_of
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.templates import render_template
 from supportable.policy.tables.products import LayerField, Maker, layer_fields, makers
 

@@ -13,12 +13,12 @@ from supportable.answer.evaluation.identical_nodes import collapse_nodes, collap
 from supportable.answer.evaluation.outcomes import ClauseOutcome, select_outcomes
 from supportable.answer.judgement import Judgement
 from supportable.evidence.waiver import Waiver
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import NODES
 from supportable.facts.scopes import atoms_of, fits, is_family_test
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, Compiled, Listings
 from supportable.policy.engine.documents import MissingDocument

@@ -10,10 +10,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import cached_property, lru_cache
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Any, Condition, Count, Every, Is, Matrix, Order, Present, Same, walk
 from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_FIELD_OF
 from supportable.facts.fields import FIELDS, TOPICS
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Clause, Level, Pack, conditions_read, fields_in, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, NOT_APPLICABLE, Compiled
 from supportable.policy.engine.documents import Document

@@ -13,12 +13,12 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.newer import NewerRelease, is_ahead, newer_releases_in
 from supportable.facts.build_levels import find_levels
 from supportable.facts.builds import NODE_BUILD
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Is
 from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import USER_INPUT
 from supportable.facts.field_names import OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.scopes import fits
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.procedures import NumberedReleases, all_numbered_releases, numbered_releases
 from supportable.policy.tables.release_dates import dated_releases, numbers_in, source_dates
 from supportable.policy.tables.versions import unknown_releases

@@ -20,9 +20,9 @@ from supportable.answer.problems.failures import Failure, purchase_fields
 from supportable.answer.problems.sentences import question_of
 from supportable.evidence.names import issuer_name
 from supportable.facts.deployment import Deployment
+from supportable.facts.fact import FactUsed
 from supportable.facts.field_names import OS_PREFIX, OS_RELEASE, ROLLING_UPGRADE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.policy.engine.clauses import fields_in
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.tables.defaults import Default
 
 QUESTIONS_MAX = 5

@@ -16,11 +16,11 @@ from supportable.answer.problems.sentences import Placeholders, reads_that_fail
 from supportable.facts.conditions import Any, Row, Same, walk
 from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment, Item
+from supportable.facts.fact import FactUsed
 from supportable.facts.field_names import NODES, WORKLOAD_RELEASE
 from supportable.facts.scopes import atoms_of
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read
-from supportable.policy.engine.evaluate import FactUsed
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.tables.causes import Cause, find_cause, list_causes

@@ -22,14 +22,14 @@ from supportable.answer.problems.source_notes import source_note
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
 from supportable.facts.conditions import Matrix
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT, Absent, Known
+from supportable.facts.fact import ABSENT, Absent, FactUsed, Known
 from supportable.facts.field_names import CLOUD, HYPERVISOR, OS_EXTENDED_SUPPORT, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.scopes import atoms_of
 from supportable.facts.truth import FALSE, TRUE
 from supportable.policy.engine.clauses import Basis, Clause, Level, Offer, Pack
 from supportable.policy.engine.compile import CODE_FALSE
-from supportable.policy.engine.evaluate import FactUsed, evaluate
+from supportable.policy.engine.evaluate import evaluate
 from supportable.policy.engine.templates import placeholders_of
 from supportable.policy.tables.required_questions import required_questions
 

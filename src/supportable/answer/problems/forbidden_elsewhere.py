@@ -14,12 +14,12 @@ from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.problem import Problem
 from supportable.answer.problems.failures import Failure, problem_of
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Fact
 from supportable.facts.field_names import FENCING_OBSTACLE, OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues, fits
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.compile import CODE_FALSE, Compiled
 from supportable.policy.engine.fixes import Fix

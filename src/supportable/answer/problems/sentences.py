@@ -12,12 +12,12 @@ from supportable.answer.locations import name_nodes
 from supportable.evidence.names import issuer_name, name_of, name_service_pack
 from supportable.facts.conditions import Is, Order, Present
 from supportable.facts.deployment import Deployment, Values
-from supportable.facts.fact import ABSENT, Absence, Known, Value
+from supportable.facts.fact import ABSENT, Absence, FactUsed, Known, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, written_question
 from supportable.facts.scopes import fits
 from supportable.formatting.words import end_in_words, joined
-from supportable.policy.engine.evaluate import Evaluation, FactUsed
+from supportable.policy.engine.evaluate import Evaluation
 from supportable.policy.engine.templates import render_template
 from supportable.policy.tables.procedures import numbered_releases
 from supportable.policy.tables.required_questions import not_covered_text

@@ -4,7 +4,7 @@ from functools import cache
 
 from supportable.answer.answer import PolicyDataAge
 from supportable.answer.programs.judged import PROGRAM_DATES
-from supportable.facts.vocabulary import per_catalogue
+from supportable.facts.catalogue import per_catalogue
 from supportable.policy.folders.installed_dates import installed_dates
 from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.program_dates.own_dates import known_table, with_own_dates

@@ -17,10 +17,10 @@ from supportable.answer.programs.judged import DoubtfulProgram
 from supportable.answer.programs.placing import place_release
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.steps.ended_rows import add_day_of_end
+from supportable.evidence.names.named_values import Facts
 from supportable.evidence.names.release_names import read_release_name
 from supportable.evidence.names.running_releases import NamedRelease, list_running
 from supportable.evidence.names.secondary import is_desktop
-from supportable.evidence.names.written import Facts
 from supportable.facts.fact import USER_INPUT, Source, UnclearInput, UnclearReason
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program

@@ -15,7 +15,7 @@ from supportable.answer.problems.fails_for_all import ANY_APPLICATION
 from supportable.answer.problems.what_if import suppose_values
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import PROGRAM_FIELDS, find_product, order_application, read_application
-from supportable.evidence.names.written import Facts
+from supportable.evidence.names.named_values import Facts
 from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import Source
 from supportable.facts.field_names import (

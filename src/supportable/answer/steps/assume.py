@@ -20,8 +20,8 @@ from supportable.answer.mixed.open_rules import add_open_points, settle_by_kinds
 from supportable.answer.parts import Assumption
 from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.normalise import Normalised
+from supportable.facts.fact import FactUsed
 from supportable.facts.field_names import OS_MINOR_RELEASE, WORKLOAD_PRODUCT
-from supportable.policy.engine.evaluate import FactUsed
 
 
 class OutcomeWithDefaults(NamedTuple):

@@ -11,8 +11,8 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.phrases.matching import Fields
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.tables.defaults import Default, defaults, traps
 
 _CLAUSE = re.compile(r"(?i)[,;.?] +(?:and )?(?:that )?(?=((?:[^,;.?]|\.(?=\S))+)(?:[,;.]|$))")

@@ -39,11 +39,11 @@ from supportable.evidence.phrases.idioms import blank_spans
 from supportable.evidence.phrases.implied import implied_by
 from supportable.evidence.phrases.matching import Fields
 from supportable.evidence.phrases.phrase_index import phrases_for
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import family_of
-from supportable.facts.vocabulary import per_catalogue
 from supportable.formatting.words import counted, day_in_words
 from supportable.language.moves import is_move_finished
 from supportable.language.phrases import END_OF_SUPPORT, TOWARDS, WHICH

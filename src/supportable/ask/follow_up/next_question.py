@@ -29,6 +29,7 @@ from supportable.evidence.names import issuer_name, parse_names
 from supportable.evidence.names.acceptance import can_accept
 from supportable.evidence.names.descriptions import describe_choices
 from supportable.evidence.plain_values import Answers
+from supportable.facts.catalogue import Vocabulary
 from supportable.facts.conditions import Count, walk
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import (
@@ -46,7 +47,7 @@ from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.single_server import has_uncounted_nodes
 from supportable.facts.truth import TRUE
 from supportable.facts.unclear_inputs import find_doubted
-from supportable.facts.vocabulary import Vocabulary, use_only
+from supportable.facts.vocabulary import use_only
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.tables.choices import Choice, first_questions, last_questions
 from supportable.verdict.explain import Explainer

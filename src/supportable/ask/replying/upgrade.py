@@ -25,7 +25,8 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues
 from supportable.upgrades.parts import Method, PrerequisiteState
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name
-from supportable.upgrades.upgrade_paths import find_upgrade_path, may_skip_too_much, view_after
+from supportable.upgrades.routes import view_after
+from supportable.upgrades.upgrade_paths import find_upgrade_path, may_skip_too_much
 
 
 def judge_upgrade(asked: AskedUpgrade, text: str, engine: QuestionEngine) -> Reply:

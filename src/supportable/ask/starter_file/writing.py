@@ -41,7 +41,8 @@ from supportable.evidence.exported_values import write_program
 from supportable.facts.deployment import Deployment, Item, values_of
 from supportable.facts.derived import add_derived_facts, derivation_rules
 from supportable.facts.fact import ABSENT, USER_INPUT, Absence, ParsedPhrase, SourceKind, UnclearInput, Value
-from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, THIRD_PARTY, TOPIC_PREFIX, UNCLEAR, topics_in
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, PROGRAMS, TOPIC_PREFIX, UNCLEAR, topics_in
 from supportable.facts.item_names import is_only_counted
 from supportable.facts.named_components import ResolvedComponent, resolve_component, resolve_listed_item
 from supportable.facts.programs import Presence, Program

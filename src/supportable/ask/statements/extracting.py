@@ -23,8 +23,8 @@ from supportable.ask.statements.remaining_names import read_remaining_names
 from supportable.ask.statements.software import find_products
 from supportable.ask.text.bare_releases import with_family_names
 from supportable.ask.text.text_form import TextForm, classify_text
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
 from supportable.evidence.names.parsing import mentions_in
-from supportable.evidence.names.written import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Cues, Span, Statement, choose_phrases, is_clustered, places_in, statement_of
 from supportable.evidence.phrases.context import PhraseContext
 from supportable.evidence.phrases.denials import apply_denials, turn_final_denials

@@ -13,8 +13,8 @@ from typing import NamedTuple
 from supportable.ask.text.text_form import TextForm
 from supportable.evidence.names import parse_names
 from supportable.evidence.names.features import feature_named
+from supportable.evidence.names.named_values import WrittenValue
 from supportable.evidence.names.secondary import is_secondary
-from supportable.evidence.names.written import WrittenValue
 from supportable.evidence.phrases.choosing import Statement, statement_of
 from supportable.evidence.phrases.features import has_phrase
 from supportable.evidence.phrases.matching import Match, TokenText

@@ -15,10 +15,10 @@ from supportable.evidence.names.keys import label
 from supportable.evidence.names.written import read_value
 from supportable.evidence.phrases.choosing import Statement
 from supportable.evidence.phrases.matching import Fields, TokenText
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.component_tables import products_in
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import per_catalogue
 from supportable.language.tokens import COMMA, STOP
 
 _CONNECTORS = (("is", "set", "to"), ("set", "to"), ("is",), (":",), ("=",), ())

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence, Set
 
-from supportable.evidence.names.written import PRODUCT_FIELDS
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Statement
 from supportable.evidence.phrases.features import read_parts
 from supportable.evidence.phrases.matching import Fields, TokenText

@@ -9,11 +9,12 @@ import re
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.names.keys import label
-from supportable.evidence.names.written import WrittenValue, read_value
+from supportable.evidence.names.named_values import WrittenValue
+from supportable.evidence.names.written import read_value
 from supportable.evidence.phrases.choosing import Statement, statement_of
 from supportable.evidence.phrases.matching import Match, TokenText
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fields import FIELDS, TOPICS
-from supportable.facts.vocabulary import per_catalogue
 from supportable.language.phrases import Phrase
 from supportable.language.words import is_filler_word
 

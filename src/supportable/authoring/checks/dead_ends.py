@@ -23,8 +23,9 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.truth import FALSE
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search.conflicts import find_conflict
+from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Planner
-from supportable.plan.search.search_space import NO_POLICY_APPLIES, RequirementSet, SearchSpace
+from supportable.plan.search.search_space import NO_POLICY_APPLIES, SearchSpace
 from supportable.policy.engine.clauses import Clause, Pack, calendar_of, select
 from supportable.policy.engine.compile import compile_pack
 from supportable.policy.engine.evaluate import evaluate

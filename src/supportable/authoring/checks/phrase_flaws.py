@@ -13,7 +13,7 @@ from supportable.authoring.checks.flaws import ERROR, Flaw
 from supportable.evidence.phrases.context import PhraseContext
 from supportable.evidence.phrases.idioms import named_in, text_of
 from supportable.evidence.phrases.phrase_index import phrases_for
-from supportable.facts.vocabulary import per_catalogue
+from supportable.facts.catalogue import per_catalogue
 from supportable.language.phrases import NODE_COUNTS, Phrase
 
 

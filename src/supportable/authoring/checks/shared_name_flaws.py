@@ -6,7 +6,8 @@ from collections.abc import Iterator
 
 from supportable.authoring.checks.flaws import NOTE, Flaw
 from supportable.facts.catalogue import BUILT_IN, Vocabulary
-from supportable.facts.fields import TOPIC_PREFIX, Field
+from supportable.facts.field_types import Field
+from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.shared_names import displaced_names, list_displaced
 from supportable.facts.vocabulary import own_vocabularies
 

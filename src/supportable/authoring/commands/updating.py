@@ -16,7 +16,8 @@ from supportable.authoring.commands.packs import run_examples
 from supportable.authoring.comparing.update_report import change_lines
 from supportable.authoring.testing.examples import STALE_EXAMPLE
 from supportable.errors import ErrorDetail, PackError, Place, SupportableError, UsageError, reason_of
-from supportable.evidence.opening.walking import LoadedFile, open_bundle
+from supportable.evidence.archives.members import LoadedFile
+from supportable.evidence.opening.walking import open_bundle
 from supportable.facts.dates import next_date
 from supportable.formatting.words import counted
 from supportable.policy.engine.clauses import Pack

@@ -16,7 +16,8 @@ from supportable.evidence.readers.yielded import YIELDED_FIELDS
 from supportable.facts import conditions, derived
 from supportable.facts.component_tables import NameKind, products
 from supportable.facts.fact import Absence, Value
-from supportable.facts.fields import THIRD_PARTY, TOPIC_PREFIX, TOPICS
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import TOPIC_PREFIX, TOPICS
 from supportable.facts.named_components import of_product
 from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import TopicValue, topic_definitions

@@ -20,9 +20,10 @@ from supportable.authoring.coverage import example_systems
 from supportable.authoring.coverage.party_duties import DutyExplorer, DutyTruths, GapKey, truths_of
 from supportable.case.rehearsal.gaps import Gap
 from supportable.facts.component import CLUSTER_SERVICE, Component
+from supportable.facts.component_tables import component_kinds
 from supportable.facts.conditions import Is
 from supportable.facts.fact import Absence, Value
-from supportable.facts.third_party import component_kinds, component_named
+from supportable.facts.third_party import component_named
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled
 from supportable.verdict.pack_runs import outcome_of

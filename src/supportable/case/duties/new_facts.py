@@ -21,12 +21,14 @@ from supportable.evidence.plain_values import check_values
 from supportable.evidence.read import Reading, read_files
 from supportable.evidence.updating import with_reading
 from supportable.facts.component import CLUSTER_SERVICE, Component
+from supportable.facts.component_tables import component_kinds
 from supportable.facts.deployment import Deployment, values_of
 from supportable.facts.fact import Fact, Unknown
 from supportable.facts.field_names import CLUSTER_SOFTWARE
-from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import item_key
-from supportable.facts.third_party import component_kinds, component_named, components_of
+from supportable.facts.third_party import component_named, components_of
 
 
 def describe_replaced_facts(old: Deployment, new: Deployment) -> tuple[str, ...]:

@@ -27,8 +27,7 @@ from supportable.case.packets.packet_parts import Packet, Referral
 from supportable.case.packets.redaction import Pseudonym
 from supportable.case.words import describe_event
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import Known, Unknown
-from supportable.policy.engine.evaluate import FactUsed
+from supportable.facts.fact import FactUsed, Known, Unknown
 from supportable.trials.decision import TrialDecision
 
 SCHEMA = "supportable/packet/1"

@@ -33,11 +33,11 @@ from supportable.formatting.words import printable
 from supportable.language.moves import find_some_nodes, is_move_finished, names_move
 from supportable.language.words import word_forms, word_list
 from supportable.plan import make
-from supportable.plan.make import Request
 from supportable.plan.model.program_limits import name_product
 from supportable.plan.schedule.in_place import find_barrier
 from supportable.plan.schedule.limits import ANY_FIELD, IGNORE_UNREAD, WANT, TargetChoice, UnreadLimit
 from supportable.plan.schedule.planned import Planned
+from supportable.plan.stages.request import Request
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.policy.question import PolicyQuery
 from supportable.policy.tables.release_dates import dated_releases

@@ -20,7 +20,7 @@ from supportable.evidence.names.main_application import make_main, read_program
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
-from supportable.plan.make import parse_field_name
+from supportable.plan.model.option_values import parse_field_name
 from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.plan.schedule.limits import ANY_FIELD, Limits, UnreadLimit
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name, releases_between

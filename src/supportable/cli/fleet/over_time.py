@@ -49,7 +49,8 @@ def _plan_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _plan(options: argparse.Namespace) -> int:
     from supportable.fleet.planning import make as plan
-    from supportable.plan import make
+    from supportable.plan.model.option_values import parse_field_name, parse_field_values
+    from supportable.plan.stages.request import Request
     from supportable.policy.engine.clauses import Level
 
     terminal.require_choice(options.to, ("full", "limited"), "level to plan for")
@@ -57,15 +58,15 @@ def _plan(options: argparse.Namespace) -> int:
     if options.format == "csv" and options.output:
         hint = "use only one of them; `--report FILE` saves the CSV to a file"
         raise UsageError("`--format csv` and `-o` both write the rows", hint=hint)
-    keep = tuple(make.parse_field_name(name) for name in options.keep)
+    keep = tuple(parse_field_name(name) for name in options.keep)
     cost = Path(options.cost) if options.cost else None
-    allowed_values = make.parse_field_values(options.allow, keep, "--allow")
+    allowed_values = parse_field_values(options.allow, keep, "--allow")
     question = shared.fleet_question(options)._replace(different_max=options.different)
     cache = cache_folder(os.environ)
     until = "" if options.until is None else terminal.parse_date(options.until)
     if until and until < question.as_of:
         raise UsageError(f"`--until {options.until}` is before {question.as_of}", hint="specify a later date")
-    request = make.Request(Level[options.to.upper()], tuple(options.issuer), keep, allowed_values, cost, until=until)
+    request = Request(Level[options.to.upper()], tuple(options.issuer), keep, allowed_values, cost, until=until)
     if options.format == "csv":
         fleet_plan, text = plan.plan_fleet_as_csv(question, request, shared.show_progress, cache)
     else:
@@ -91,7 +92,8 @@ def _forecast_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _forecast(options: argparse.Namespace) -> int:
-    from supportable.plan.make import YEARS, years_after
+    from supportable.answer.recommendation import YEARS
+    from supportable.facts.dates import years_after
 
     options.format, options.output = shared.choose_format(options.format, options.output, ("text", "json", "html", "ics"))
     question = shared.fleet_question(options)._replace(different_max=options.different)

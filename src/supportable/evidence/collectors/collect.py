@@ -16,7 +16,6 @@ from supportable.evidence.collectors.fetching import collection_context, fetch
 from supportable.evidence.collectors.items import CollectorItem
 from supportable.evidence.collectors.linux import ITEMS
 from supportable.evidence.collectors.node_name import node_name
-from supportable.evidence.collectors.script import windows_script as windows_script
 from supportable.evidence.layouts.manifest import MANIFEST, Manifest, write_manifest
 from supportable.files.decoding import decode
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 
 from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.names.applications import DESIGN_FIELDS, PROGRAM_FIELDS, find_product, name_application, order_application
-from supportable.evidence.names.written import Facts
+from supportable.evidence.names.named_values import Facts
 from supportable.evidence.readers.reader import RUNS, ConditionalObservation
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Absence, Observation, SourceKind, Value

@@ -10,7 +10,7 @@ from supportable.evidence.readers.reader import INSTALLED, ConditionalObservatio
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, SourceKind, UnclearInput
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE
-from supportable.facts.fields import THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
 from supportable.facts.named_components import LOADED
 
 _IS_HOST = "nodes.hypervisor_host"

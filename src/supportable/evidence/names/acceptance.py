@@ -14,7 +14,7 @@ from collections.abc import Iterable
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
-from supportable.evidence.names.written import PRODUCT_FIELDS
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, ParsedPhrase, SourceKind, Value
 from supportable.facts.field_names import TOPOLOGY, VIRTUAL

@@ -13,12 +13,13 @@ from typing import NamedTuple
 
 from supportable.errors import nearest
 from supportable.evidence.names.atoms import squash_name
+from supportable.evidence.names.named_values import WrittenValue
 from supportable.evidence.names.parsing import read_text
 from supportable.evidence.names.table import word_list_lines
-from supportable.evidence.names.written import WrittenValue, read_value
+from supportable.evidence.names.written import read_value
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import per_catalogue
 
 PRODUCT_KINDS = (WORKLOAD_PRODUCT, TOPOLOGY, CLUSTER_SOFTWARE, OS_RELEASE, HYPERVISOR, "nodes.cloud")
 """The fields whose values may stand as keys. A name that states several belongs to the first."""

@@ -18,9 +18,11 @@ from enum import IntEnum
 from functools import partial
 
 from supportable.evidence.names import name_of, name_service_pack
+from supportable.evidence.names.named_values import Facts
 from supportable.evidence.names.product_parts import find_served_product
-from supportable.evidence.names.written import OTHER, Facts, read_value
+from supportable.evidence.names.written import OTHER, read_value
 from supportable.facts.builds import CUMULATIVE_UPDATE, VERSION
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import ABSENT, Absence, ParsedPhrase, Source, Value
 from supportable.facts.field_names import (
     CLUSTER_SOFTWARE,
@@ -36,7 +38,7 @@ from supportable.facts.instances import EXPRESS
 from supportable.facts.programs import Program
 from supportable.facts.scopes import fits, truth_for
 from supportable.facts.truth import FALSE
-from supportable.facts.vocabulary import per_catalogue, table
+from supportable.facts.vocabulary import table
 
 PROGRAM_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, SERVICE_PACK, CUMULATIVE_UPDATE, VERSION, EDITION, DISTRIBUTION_PACKAGE)
 """The fields that the name of a program can state."""

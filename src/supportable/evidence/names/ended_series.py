@@ -10,9 +10,8 @@ from typing import NamedTuple
 
 from supportable.evidence.names import parse_names
 from supportable.evidence.names.index import name_index
-from supportable.evidence.names.table import SERIES
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.vocabulary import release_date_tables
+from supportable.facts.vocabulary import SERIES, release_date_tables
 
 
 class SpelledOut(NamedTuple):

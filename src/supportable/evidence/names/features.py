@@ -8,8 +8,9 @@ from __future__ import annotations
 from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.index import name_index
 from supportable.evidence.names.keys import feature_called
+from supportable.evidence.names.named_values import WrittenValue
 from supportable.evidence.names.single_values import is_truth_word
-from supportable.evidence.names.written import BETWEEN_PARTS, WrittenValue, read_value
+from supportable.evidence.names.written import BETWEEN_PARTS, read_value
 from supportable.facts.fields import FIELDS
 
 FEATURE_KEYS = ("cluster.storage", "cluster.fence_agent", "cluster.quorum", "cluster.configuration_store", "workload.topology")

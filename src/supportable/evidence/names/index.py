@@ -12,10 +12,11 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.evidence.names.atoms import squash_name
-from supportable.evidence.names.table import SERIES, lines_joined, name_table, names_in
+from supportable.evidence.names.table import lines_joined, name_table, names_in
+from supportable.facts.catalogue import SHIPPED, per_catalogue
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPICS
-from supportable.facts.vocabulary import SHIPPED, added_vocabularies, names_from, own_vocabularies, per_catalogue
+from supportable.facts.vocabulary import SERIES, added_vocabularies, names_from, own_vocabularies
 from supportable.files.cache import cached
 
 Sense = tuple[str, str]

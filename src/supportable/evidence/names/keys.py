@@ -11,8 +11,10 @@ from functools import partial
 
 from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.table import word_list_lines
-from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPICS, field_groups, topic_called
-from supportable.facts.vocabulary import own_vocabularies, per_catalogue
+from supportable.facts.catalogue import per_catalogue
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, field_groups, topic_called
+from supportable.facts.vocabulary import own_vocabularies
 
 _ITEM_LISTINGS = (THIRD_PARTY, "components.")
 """Outside these lists, a key such as `vendor` is not about one of their items."""

@@ -14,7 +14,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from supportable.evidence.names import applications, name_of
-from supportable.evidence.names.written import OTHER, Facts
+from supportable.evidence.names.named_values import Facts
+from supportable.evidence.names.written import OTHER
 from supportable.facts.builds import VERSION
 from supportable.facts.deployment import Deployment, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Fact, ParsedPhrase, Source, fact_for

@@ -10,11 +10,11 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, NamedTuple
 
-from supportable.evidence.names.table import SERIES, name_table, names_of
+from supportable.evidence.names.table import name_table, names_of
 from supportable.facts.builds import builds_by_release
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import release_date_tables
+from supportable.facts.vocabulary import SERIES, release_date_tables
 
 if TYPE_CHECKING:
     from supportable.evidence.names.atoms import Atom

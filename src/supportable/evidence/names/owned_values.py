@@ -10,7 +10,8 @@ from collections.abc import Mapping
 
 from supportable.errors import UsageError
 from supportable.evidence.names import name_of
-from supportable.evidence.names.written import OTHER, Facts, read_value
+from supportable.evidence.names.named_values import Facts
+from supportable.evidence.names.written import OTHER, read_value
 from supportable.facts.fact import Value
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS

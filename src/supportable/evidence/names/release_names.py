@@ -25,12 +25,13 @@ from typing import NamedTuple
 from supportable.evidence.names.atoms import Atom, atoms, squash_name
 from supportable.evidence.names.host_versions import SUITE_VERSIONS, is_host_version
 from supportable.evidence.names.index import name_index
-from supportable.evidence.names.named_values import begins_with_unknown_word
-from supportable.evidence.names.written import Facts, WrittenValue, read_value
+from supportable.evidence.names.named_values import Facts, WrittenValue, begins_with_unknown_word
+from supportable.evidence.names.written import read_value
 from supportable.facts.builds import VERSION
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import per_catalogue, table
+from supportable.facts.vocabulary import table
 
 RELEASE_FIELDS = (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION, *SUITE_VERSIONS)
 

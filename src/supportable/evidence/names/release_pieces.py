@@ -15,8 +15,8 @@ import re
 
 from supportable.evidence.names.index import Sense
 from supportable.evidence.names.pieces import AtomText, Piece, PieceMeaning
-from supportable.evidence.names.table import SERIES
 from supportable.facts.fact import Absence, Value
+from supportable.facts.vocabulary import SERIES
 
 _CONNECTORS = frozenset({"and", "or", "und", "oder", "to", "bis", "resp", "bzw"})
 _YEAR_AND_MONTH = re.compile(r"[0-9]{2}\.[0-9]{2}")

@@ -13,9 +13,9 @@ from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
 from supportable.evidence.names.applications import split_list
+from supportable.evidence.names.named_values import Facts
 from supportable.evidence.names.product_parts import is_add_on, is_only_part
 from supportable.evidence.names.release_names import RELEASE_FIELDS, is_only_release, locate_releases, read_release_name
-from supportable.evidence.names.written import Facts
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 
 _CONTEXT_CHARS = 80

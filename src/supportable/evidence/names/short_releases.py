@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.index import name_index
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.short_term import short_term_releases
-from supportable.facts.vocabulary import per_catalogue
 
 KERNEL = "nodes.os.kernel"
 _BITS = re.compile(r"(?<=\d)/(32|64)$")

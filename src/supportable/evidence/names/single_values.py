@@ -15,11 +15,11 @@ from functools import lru_cache
 
 from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.index import NameIndex, Sense, name_index
-from supportable.evidence.names.table import SERIES
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import IN_PROGRESS
-from supportable.facts.fields import FIELDS, Field
-from supportable.facts.vocabulary import added_vocabularies
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS
+from supportable.facts.vocabulary import SERIES, added_vocabularies
 
 SingleValue = tuple[Value | Absence, Mapping[str, Value | Absence]]
 """The value, and the facts that it implies."""

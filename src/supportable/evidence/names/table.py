@@ -11,10 +11,9 @@ from functools import partial
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.facts.catalogue import BUILT_IN
+from supportable.facts.catalogue import BUILT_IN, SHIPPED, per_catalogue
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import ISSUER, SHIPPED, Name, all_names, names_from, own_vocabularies, per_catalogue
-from supportable.facts.vocabulary import SERIES as SERIES
+from supportable.facts.vocabulary import ISSUER, SERIES, Name, all_names, names_from, own_vocabularies
 
 PACKAGE = Path(__file__).parents[2]
 

@@ -13,7 +13,7 @@ from functools import partial
 from supportable.evidence.names.atoms import Atom, fold_accents
 from supportable.evidence.names.index import name_index
 from supportable.evidence.names.table import list_text, name_table
-from supportable.facts.vocabulary import per_catalogue
+from supportable.facts.catalogue import per_catalogue
 
 _WORD_LENGTH_MAX = 40
 """No known word is longer, and generating a word's variants takes quadratic time."""

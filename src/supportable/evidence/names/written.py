@@ -46,6 +46,7 @@ from supportable.evidence.names.named_values import (
     read_for_first_fitting_field,
     without_fields_of,
 )
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
     DISTRIBUTION_PACKAGE,
@@ -57,9 +58,6 @@ from supportable.facts.field_names import (
 )
 from supportable.facts.fields import FIELDS, NOT_SET, family_of
 from supportable.facts.system_roles import find_roles
-from supportable.facts.vocabulary import per_catalogue
-
-__all__ = ["PRODUCT_FIELDS", "Facts", "UnreadWords", "WrittenValue"]
 
 OTHER = "other"
 """The value for a product that has no identifier of its own."""

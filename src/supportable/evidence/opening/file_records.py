@@ -11,12 +11,12 @@ from collections.abc import Callable, Iterable, Mapping
 from itertools import islice
 from typing import TYPE_CHECKING, NamedTuple
 
+from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.dispatch import read_file, read_oversized
 from supportable.evidence.file_text import as_evidence, text_of_beginning
 from supportable.evidence.layouts.expected_items import describe_damaged, describe_lost_archive
 from supportable.evidence.names.own_names import OwnName, names_in_output
 from supportable.evidence.opening.integrity import ManifestVerifier
-from supportable.evidence.opening.walking import LoadedFile
 from supportable.evidence.pasted.unwrapping import unwrap_text
 from supportable.evidence.reader_calls import WHOLE_FILE_READERS, FileResult
 from supportable.evidence.readers import open_reader

@@ -12,8 +12,8 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 
+from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.layouts.expected_items import with_lost_item
-from supportable.evidence.opening.walking import LoadedFile
 from supportable.evidence.readers.reader import ReaderOutput, UnopenedFile
 from supportable.facts.fact import NodeReport, Observation, UnreadFile
 from supportable.facts.field_names import CLUSTER_SOFTWARE

@@ -7,8 +7,9 @@ from __future__ import annotations
 
 import re
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import UnreadFile
-from supportable.facts.vocabulary import per_catalogue, table
+from supportable.facts.vocabulary import table
 from supportable.files.installation import shell_word
 
 # A workbook is a zip, so its parts have names such as `a.xlsx/xl/workbook.xml`. The group is the workbook's own name.

@@ -42,8 +42,6 @@ from supportable.evidence.archives.members import (
 )
 from supportable.evidence.readers.reader import UnopenedFile
 
-__all__ = ["LoadedFile", "is_yaml_file", "list_bundle", "list_files", "name_files", "name_paths", "open_bundle", "open_files"]
-
 _ARCHIVE_NAME = re.compile(r"(?i)\.(?:zip|tgz|tbz2?|txz|tar(?:\.\w+)?)$")
 _LINK = "a symbolic link, which is not followed"
 # Opening a pipe without a writer would block forever, and a file can be replaced by a link after it was checked.

@@ -15,7 +15,8 @@ from supportable.evidence.names import name_of
 from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.index import ways_to_write
 from supportable.evidence.names.keys import label
-from supportable.facts.fields import FIELDS, LISTINGS, Field
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.formatting.words import wrap_lines
 
 _NAMES_SHOWN = 3

@@ -14,11 +14,11 @@ from functools import partial
 from math import ceil, prod
 
 from supportable.evidence.phrases.matching import Fields, Match, Slot, TokenText
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.derived import add_derived_facts
 from supportable.facts.fact import ABSENT, Absence, Fact, Known, Value, fact_for
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
-from supportable.facts.vocabulary import per_catalogue
 from supportable.language.phrases import NODE_COUNTS, Formula, Phrase, Setting, Settings
 
 VARIANTS_MAX = 8

@@ -15,7 +15,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of
-from supportable.evidence.names.written import PRODUCT_FIELDS
+from supportable.evidence.names.named_values import PRODUCT_FIELDS
 from supportable.evidence.phrases.choosing import Cues, Statement, choose_phrases, places_in, statement_of
 from supportable.evidence.phrases.context import PhraseContext, facts_of
 from supportable.evidence.phrases.denials import apply_denials, turn_final_denials

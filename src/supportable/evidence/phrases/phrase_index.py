@@ -13,7 +13,8 @@ from functools import lru_cache
 from pathlib import Path
 from pickle import loads
 
-from supportable.facts.vocabulary import SHIPPED, added_vocabularies, per_catalogue, word_table
+from supportable.facts.catalogue import SHIPPED, per_catalogue
+from supportable.facts.vocabulary import added_vocabularies, word_table
 from supportable.files.cache import PARSER_FOLDERS, CacheEntries, cache_folder
 from supportable.language.phrases import Phrase
 

@@ -29,7 +29,7 @@ from supportable.plan.make import Planning
 from supportable.plan.output.offer_words import describe_offer
 from supportable.plan.output.summary import PlanSummary, summary_of
 from supportable.plan.schedule.due_dates import Deadline, earliest
-from supportable.plan.schedule.phases import fact_refs_set_by
+from supportable.plan.schedule.partial_work import fact_refs_set_by
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.search import Choice
 from supportable.plan.search.steps import Solution, StepKind

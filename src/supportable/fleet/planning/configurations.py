@@ -14,12 +14,13 @@ from supportable.facts.conditions import Is, Order, Present, Same, holds
 from supportable.facts.deployment import Deployment, Item, Listing
 from supportable.facts.fact import ABSENT, Absence, Unknown, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, sort_field_names
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS, LISTINGS, sort_field_names
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.scopes import atoms_of
 from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.plan.model.cost_model import CostModel
-from supportable.plan.search.search_space import Atom
+from supportable.plan.search.requirements import Atom
 from supportable.policy.engine.clauses import Pack, conditions_read, fields_read
 from supportable.policy.tables.procedures import Procedure, ProcedureNote, UpgradePath, procedure_notes, procedures, upgrade_paths
 from supportable.policy.tables.versions import fields_of_assumptions

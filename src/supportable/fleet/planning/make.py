@@ -53,9 +53,10 @@ from supportable.fleet.support_levels import by_issuer
 from supportable.fleet.workbooks.sheet_columns import NameCollector
 from supportable.fleet.workbooks.sheet_rows import fill_with_answers
 from supportable.formatting.words import joined
-from supportable.plan.make import Planning, Request
+from supportable.plan.make import Planning
 from supportable.plan.output.words import list_real_names
-from supportable.plan.search.search_space import RequirementSet
+from supportable.plan.search.requirements import RequirementSet
+from supportable.plan.stages.request import Request
 from supportable.policy.load import compiled_packs
 
 FORMATS = ("text", "json", "html", "csv")

@@ -14,6 +14,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.errors import SupportableError
 from supportable.facts import vocabulary
+from supportable.facts.catalogue import Vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.fleet.answered import ProgressMessage
@@ -21,7 +22,8 @@ from supportable.fleet.engines.answer_processes import run_in_workers
 from supportable.fleet.engines.cores import usable_cores
 from supportable.fleet.planning.configuration_plans import ConfigurationPlan, plan_configuration
 from supportable.formatting.numbers import number
-from supportable.plan.make import Planning, Request
+from supportable.plan.make import Planning
+from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
 PLANS_PER_WORKER_MIN = 15
@@ -98,7 +100,7 @@ class Planner(NamedTuple):
 class PortablePlanner(NamedTuple):
     """A `Planner` that can be pickled."""
 
-    vocabularies: tuple[vocabulary.Vocabulary, ...]
+    vocabularies: tuple[Vocabulary, ...]
     request: Request
     question: PolicyQuery
     topics: Collection[str]

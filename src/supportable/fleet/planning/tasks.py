@@ -34,9 +34,10 @@ from supportable.plan.output.deadline_words import describe_finishing
 from supportable.plan.output.offer_words import name_offers
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PlanSummary
-from supportable.plan.schedule.advice import Advice, Phase
-from supportable.plan.schedule.phases import VALIDATION
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.advice import Advice
+from supportable.plan.schedule.migration import VALIDATION
+from supportable.plan.schedule.scheduled_step import ScheduledStep
+from supportable.plan.schedule.timetable import Phase
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import name_major_release
 

@@ -15,6 +15,7 @@ from supportable.answer.evaluation.context import context_among_many
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.make import answer_in_context
 from supportable.facts import vocabulary
+from supportable.facts.catalogue import Vocabulary
 from supportable.facts.deployment import Deployment, derive
 from supportable.fleet.rows.normal_form import deployment_with_doubts
 from supportable.policy.engine.clauses import Pack
@@ -73,7 +74,7 @@ class RowAnswerer:
 class PortableAnswerer(NamedTuple):
     """A `RowAnswerer` that can be pickled. The other process reads no pack from disk, so it cannot see another revision."""
 
-    vocabularies: tuple[vocabulary.Vocabulary, ...]
+    vocabularies: tuple[Vocabulary, ...]
     packs: tuple[Pack, ...]
     as_of: str
     names_releases: bool = False

@@ -44,8 +44,9 @@ from urllib.parse import quote, unquote
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import is_unknown_software, write_program
 from supportable.evidence.names.main_application import read_program
-from supportable.evidence.names.written import Facts
+from supportable.evidence.names.named_values import Facts
 from supportable.evidence.readers.written.deployment_inference import explain_inference
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of
 from supportable.facts.disputed_values import describe_dispute
 from supportable.facts.fact import DISAGREE, Absent, Fact, Known, ParsedPhrase, Source, Unknown, Value
@@ -65,7 +66,6 @@ from supportable.facts.fields import FIELDS, LISTINGS, TOPICS, sort_field_names
 from supportable.facts.item_names import placeholder_name
 from supportable.facts.namesakes import mark_namesakes
 from supportable.facts.programs import Presence, Program
-from supportable.facts.vocabulary import per_catalogue
 from supportable.fleet.rows.programs import UNRECOGNISED, with_row_programs
 from supportable.policy.engine.clauses import Pack, fields_in, fields_read
 

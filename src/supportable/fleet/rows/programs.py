@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.evidence.names.main_application import read_program, with_likeliest_main
+from supportable.evidence.names.named_values import Facts
 from supportable.evidence.names.release_names import read_release_name
-from supportable.evidence.names.written import Facts
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ParsedPhrase, Unknown, fact_for
 from supportable.facts.field_names import (

@@ -20,8 +20,7 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS, family_of
 from supportable.facts.short_term import short_term_releases
-from supportable.policy.tables.moves import CompatibilityRule as CompatibilityRule
-from supportable.policy.tables.moves import FieldMove as FieldMove
+from supportable.policy.tables.moves import CompatibilityRule, FieldMove
 
 PRICE_KEYS = ("effort", "downtime", "risk", "licence")
 """The keys of a price in cost files and in output, in the order of the fields of `Price`."""

@@ -24,7 +24,8 @@ from supportable.facts.field_names import (
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.fields import FIELDS, TOPICS, Field
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.restating import OWNER_FIELDS, product_of, restate
 from supportable.plan.model.program_limits import find_named_programs, name_product
 from supportable.policy.tables.procedures import NumberedReleases

@@ -11,10 +11,10 @@ from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, check_keys, date_of, required_scalar, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
-from supportable.plan.model.cost_model import CHECK_WORK, PRICE_KEYS, UNUSUAL_WORK, CompatibilityRule, CostModel, FieldMove, Price, WorkKind
+from supportable.plan.model.cost_model import CHECK_WORK, PRICE_KEYS, UNUSUAL_WORK, CostModel, Price, WorkKind
 from supportable.policy.parsing import parse_moves
 from supportable.policy.parsing.parse_entries import is_field
-from supportable.policy.tables.moves import resets_itself
+from supportable.policy.tables.moves import CompatibilityRule, FieldMove, resets_itself
 
 _TOP_KEYS = ("model", "weights", "work", "fields", "given", "first", "usual", "released", "rules")
 _RULE_KEYS = ("if", "then", "why", "before")

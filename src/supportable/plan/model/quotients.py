@@ -10,11 +10,11 @@ from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import All, Any, Condition, Is, Not, Order, Present, rewrite_condition
 from supportable.facts.deployment import Deployment
 from supportable.facts.derived import Quotient, derivation_rules, is_derived
 from supportable.facts.fact import Absence, Known, Value
-from supportable.facts.vocabulary import per_catalogue
 from supportable.plan.model.cost_model import CostModel
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled, compile_pack

@@ -17,8 +17,9 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import TRUE
-from supportable.plan.model.cost_model import CompatibilityRule, CostModel, FieldMove
+from supportable.plan.model.cost_model import CostModel
 from supportable.policy.engine.clauses import Pack, matrices_read
+from supportable.policy.tables.moves import CompatibilityRule, FieldMove
 from supportable.policy.tables.procedures import NumberedReleases, all_numbered_releases, numbered_releases
 from supportable.policy.tables.products import all_minor_releases, minor_releases
 from supportable.policy.tables.release_dates import dated_releases

@@ -13,10 +13,11 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.topic_spellings import fields_saying, fields_showing
-from supportable.plan.model.cost_model import CostModel, FieldMove
+from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.quotients import quotients
 from supportable.policy.engine.clauses import Pack, conditions_read
 from supportable.policy.engine.topics import topics_of, unused_value
+from supportable.policy.tables.moves import FieldMove
 
 TOPIC_WORK = "change-of-use"
 _UPGRADED_FROM_PREFIXES = {OS_RELEASE: "uses.os-upgrade-from", WORKLOAD_RELEASE: "uses.upgrade-from"}

@@ -6,8 +6,9 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT
 from supportable.facts.field_names import NODE_FIELD_OF
 from supportable.formatting.words import day_in_words, printable
-from supportable.plan.schedule.advice import Advice, Phase
+from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.due_dates import Deadline
+from supportable.plan.schedule.timetable import Phase
 from supportable.upgrades.catching_up import CatchUp
 
 

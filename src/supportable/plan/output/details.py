@@ -23,7 +23,7 @@ from supportable.plan.model.cost_model import CostModel, Price
 from supportable.plan.output import words
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.obstacles import FEATURE_STAYS, BlockedRequirement, Obstacle
-from supportable.plan.search.search_space import YOU, Requirement
+from supportable.plan.search.requirements import YOU, Requirement
 from supportable.plan.search.steps import Plan, PlanStep, Solution, StepKind
 from supportable.timeline.words import name_state
 from supportable.verdict.judge import Verdict

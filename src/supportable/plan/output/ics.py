@@ -14,7 +14,7 @@ from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PlanSummary, summary_of
 from supportable.plan.output.words import lower_first
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.search.search_space import Requirement
+from supportable.plan.search.requirements import Requirement
 
 _Kind = Literal["now", "deadline", "end"]
 

@@ -7,7 +7,7 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_RELEASE
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.policy.engine.fixes import Effects, Impact
 from supportable.policy.tables.procedures import Procedure
 

@@ -23,12 +23,12 @@ from supportable.plan.output.path_words import list_step_deadlines
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.summary import PhaseSummary, summary_of
 from supportable.plan.path.path import BrokenRule, EvaluatedState, Rollout, RolloutStep, Stage, StepChange
-from supportable.plan.schedule.advice import Phase
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.scheduled_step import ScheduledStep
+from supportable.plan.schedule.timetable import Phase
 from supportable.plan.search.obstacles import Obstacle
-from supportable.plan.search.search_space import Requirement
+from supportable.plan.search.requirements import Requirement
 from supportable.plan.search.steps import PlanStep, Solution
 from supportable.policy.engine.clauses import Level
 from supportable.verdict.deciding import FactRef

@@ -12,7 +12,7 @@ from supportable.facts.scopes import KnownValues
 from supportable.formatting.words import day_in_words, joined, printable
 from supportable.plan.schedule.in_place import Barrier
 from supportable.plan.schedule.limits import IGNORE_UNREAD, Limits
-from supportable.plan.schedule.phases import MIGRATION_FIELDS
+from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.planned import Planned
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name, releases_for
 

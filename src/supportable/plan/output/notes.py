@@ -14,9 +14,10 @@ from supportable.plan.model.program_limits import is_other_instance, name_produc
 from supportable.plan.output.deadline_words import describe_deadline, title_phase
 from supportable.plan.output.step_words import StepWords
 from supportable.plan.output.words import lower_first
-from supportable.plan.schedule.advice import Advice, Phase
+from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.due_dates import Deadline
 from supportable.plan.schedule.planned import Planned
+from supportable.plan.schedule.timetable import Phase
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.successors import longest_lasting
 

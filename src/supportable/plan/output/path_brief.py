@@ -17,8 +17,8 @@ from supportable.formatting.words import day_in_words, joined, printable
 from supportable.plan.output.path_words import NUMBERS, describe_task, list_step_deadlines
 from supportable.plan.output.words import list_real_names, lower_first
 from supportable.plan.path.path import Rollout, Stage, StageKind
-from supportable.plan.schedule.phases import MIGRATION_FIELDS
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.migration import MIGRATION_FIELDS
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.upgrades.parts import PrerequisiteState
 
 MACHINE_FIELDS = frozenset((OS_RELEASE, HYPERVISOR, CLUSTER_SOFTWARE))

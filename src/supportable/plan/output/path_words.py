@@ -18,7 +18,7 @@ from supportable.plan.output.details import RequirementLines, requirement_lines_
 from supportable.plan.output.words import describe_plan_value, fill_in_title
 from supportable.plan.path.path import EvaluatedState, IssuerLevels, Rollout, RolloutStep, RolloutStepKind, Stage, StageKind, StepChange
 from supportable.plan.path.tasks import VALIDATED_BY
-from supportable.plan.search.search_space import Requirement
+from supportable.plan.search.requirements import Requirement
 
 NUMBERS = {1: "one", 2: "two", 3: "three", 4: "four"}
 

@@ -19,8 +19,8 @@ from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.scopes import KnownValues
 from supportable.formatting.words import printable
 from supportable.plan.model.topics import describe_any_fix
-from supportable.plan.schedule.phases import ROLE
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.migration import ROLE
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix
 from supportable.policy.engine.templates import placeholders_of

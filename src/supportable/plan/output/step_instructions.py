@@ -15,7 +15,7 @@ from supportable.plan.model.cost_model import CostModel
 from supportable.plan.output.impact import moves_services
 from supportable.plan.output.words import fill_in_title, list_real_names
 from supportable.plan.schedule.minimums import Minimum
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
 from supportable.upgrades.catching_up import describe_replacing

@@ -11,7 +11,7 @@ from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR
 from supportable.formatting.words import printable
 from supportable.plan.model.cost_model import CostModel
 from supportable.plan.schedule.minimums import Minimum
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.tables.procedures import Procedure, ProcedureSource
 from supportable.upgrades.checklist import Checklist, make_checklist

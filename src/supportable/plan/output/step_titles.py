@@ -17,8 +17,8 @@ from supportable.facts.item_names import is_only_counted
 from supportable.facts.single_server import UNNAMED_NODES
 from supportable.formatting.words import joined, printable
 from supportable.plan.output.words import fill_in_title, list_real_names, lower_first
-from supportable.plan.schedule.phases import ROLE
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.migration import ROLE
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.search.baseline import ANOTHER_NODE
 from supportable.plan.search.steps import PlanStep
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name

@@ -23,7 +23,7 @@ from supportable.plan.output.step_titles import Machines, write_title
 from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.minimums import Minimum, find_minimums
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.policy.tables.procedures import NoteKind, WorkPhase
 from supportable.upgrades.checklist import Checklist, make_checklist
 from supportable.upgrades.parts import PrerequisiteState

@@ -31,10 +31,11 @@ from supportable.plan.output.start_words import describe_start, list_warnings
 from supportable.plan.output.step_summary import StepSummary
 from supportable.plan.output.step_words import StepWords
 from supportable.plan.output.words import describe_duty
-from supportable.plan.schedule.advice import IMMINENT_DAYS, Advice, Phase
+from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.limits import TargetChoice
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.schedule.schedule import ScheduledStep
+from supportable.plan.schedule.scheduled_step import ScheduledStep
+from supportable.plan.schedule.timetable import IMMINENT_DAYS, Phase
 
 _POSTPONE = "Or postpone the migration, and upgrade in place"
 INSTEAD = f"{_POSTPONE} (`--in-place` plans that)"

@@ -20,7 +20,7 @@ from supportable.facts.fact import Absence, Known, Unknown, Value
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import Truth
-from supportable.plan.search.search_space import Requirement, RequirementSet
+from supportable.plan.search.requirements import Requirement, RequirementSet
 from supportable.policy.engine.clauses import Pack, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, NOT_APPLICABLE, Listings, Outcomes, listings_of
 from supportable.policy.tables.products import minor_release_rules, release_fields

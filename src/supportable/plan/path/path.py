@@ -22,8 +22,9 @@ from supportable.plan.path.deadlines import LastDay, LastDayOf
 from supportable.plan.path.routes import ChosenRoute, find_best_route
 from supportable.plan.path.simulation import Simulation
 from supportable.plan.path.tasks import VALIDATED_BY, ChangeRecords, Effects, NodeState, RolloutPoint, RolloutTask, RolloutTasks
+from supportable.plan.search.requirements import Requirement
 from supportable.plan.search.search import Choice
-from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirement, SearchSpace
+from supportable.plan.search.search_space import NO_POLICY_APPLIES, SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_FALSE, listings_of
 from supportable.verdict.deciding import FactRef

@@ -18,11 +18,12 @@ from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.chosen_values import FactValue, with_chosen_values
-from supportable.plan.model.cost_model import FieldMove
+from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Choice
-from supportable.plan.search.search_space import RequirementSet, SearchSpace
+from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Listings, listings_of
+from supportable.policy.tables.moves import FieldMove
 from supportable.verdict.deciding import FactRef
 
 Effects = Mapping[FactRef, FactValue]

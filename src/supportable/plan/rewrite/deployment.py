@@ -15,7 +15,8 @@ from supportable.errors import DeploymentFileError, ErrorDetail, Place
 from supportable.evidence.names.written import identifier_value
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import NODES
-from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, field_groups
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS, LISTINGS, field_groups
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes
 from supportable.files.strict_yaml import parse_yaml_tree

@@ -29,10 +29,7 @@ from supportable.plan.schedule.partial_work import fact_refs_set_by
 from supportable.plan.schedule.route import NO_ROUTE, ON_NEW_MACHINES, Route
 from supportable.plan.schedule.scheduled_step import ScheduledStep
 from supportable.plan.schedule.target_search import TargetResult
-from supportable.plan.schedule.timetable import IMMINENT_DAYS as IMMINENT_DAYS
-from supportable.plan.schedule.timetable import Phase as Phase
-from supportable.plan.schedule.timetable import schedule_at_once as schedule_at_once
-from supportable.plan.schedule.timetable import schedule_phases
+from supportable.plan.schedule.timetable import IMMINENT_DAYS, Phase, schedule_phases
 from supportable.plan.search.search import Planner
 from supportable.plan.search.simplify import complete_choice, simplify_choice
 from supportable.plan.search.steps import PlanStep, Solution, StepKind, build_solution

@@ -13,8 +13,9 @@ from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR
 from supportable.facts.fields import FIELDS
 from supportable.plan.schedule.migration import ARCHITECTURE, MIGRATION_FIELDS
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
+from supportable.plan.search.options import CHECK_ONLY
 from supportable.plan.search.requirements import Requirement
-from supportable.plan.search.search_space import CHECK_ONLY, SearchSpace
+from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.compile import CODE_TRUE, listings_of
 from supportable.verdict.deciding import FactRef
 

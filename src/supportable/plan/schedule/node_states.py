@@ -18,8 +18,7 @@ from supportable.facts.single_server import is_machine
 from supportable.plan.schedule.some_nodes import on_some_nodes
 from supportable.upgrades.catching_up import find_lag, list_members
 from supportable.upgrades.releases import RELEASE_FIELD_OF, RELEASE_SPECIFIC
-from supportable.upgrades.routes import changed_field
-from supportable.upgrades.upgrade_paths import view_after
+from supportable.upgrades.routes import changed_field, view_after
 
 
 class NodeStates(NamedTuple):

@@ -16,7 +16,7 @@ from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.policy.engine.clauses import Clause, Pack, fields_read
 from supportable.policy.engine.clauses import Offer as OfferTerms
 from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, listings_of
-from supportable.verdict.level_changes import rows_consulted
+from supportable.verdict.expired_rows import rows_consulted
 
 
 class Offer(NamedTuple):

@@ -17,8 +17,6 @@ from supportable.plan.schedule.due_dates import Deadline, deadline_of, earliest,
 from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.migration import (
     MIGRATION_FIELDS,
-    ROLE,
-    VALIDATION,
     has_step_for,
     is_for_new_application,
     is_for_new_system,
@@ -26,17 +24,15 @@ from supportable.plan.schedule.migration import (
     list_migration_steps,
 )
 from supportable.plan.schedule.offers import Offer
-from supportable.plan.schedule.partial_work import choice_after_steps, fact_refs_set_by, new_values, unmet_today
+from supportable.plan.schedule.partial_work import choice_after_steps, new_values, unmet_today
 from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.step_order import order_steps
+from supportable.plan.search.requirements import Requirement
 from supportable.plan.search.search import Choice, Planner
-from supportable.plan.search.search_space import Requirement
 from supportable.plan.search.steps import PlanStep
 from supportable.policy.engine.evaluate import evaluate
 from supportable.upgrades.parts import Method
 from supportable.upgrades.upgrade_paths import find_upgrade_path
-
-__all__ = ["MIGRATION_FIELDS", "ROLE", "VALIDATION", "DueWork", "fact_refs_set_by", "group_by_deadline"]
 
 SOON_DAYS = 365
 """If the application and the operating system are both due within this many days, they are replaced in one migration."""

@@ -14,7 +14,7 @@ from supportable.plan.schedule.longest import GAIN_DAYS
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.phases import DueWork
 from supportable.plan.schedule.schedule import Schedule
-from supportable.plan.search.search_space import YOU
+from supportable.plan.search.requirements import YOU
 from supportable.plan.search.steps import PlanStep
 
 

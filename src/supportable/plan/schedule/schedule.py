@@ -30,9 +30,8 @@ from supportable.upgrades.pairs import PairStatus, look_up_pair
 from supportable.upgrades.parts import Hop, HopChain, Method
 from supportable.upgrades.prerequisites import without_migration_notes
 from supportable.upgrades.releases import RELEASE_FIELD_OF, RELEASE_SPECIFIC, release_name, releases_for
-from supportable.upgrades.upgrade_paths import find_upgrade_path, view_after
-
-__all__ = ["Schedule", "ScheduledStep"]
+from supportable.upgrades.routes import view_after
+from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 _APPLICATION_FIELDS = frozenset((WORKLOAD_RELEASE, *(field for field in RELEASE_SPECIFIC if field.startswith("workload."))))
 """The fields that say which release and update of the application is installed."""

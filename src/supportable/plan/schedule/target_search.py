@@ -23,10 +23,11 @@ from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.result import deployment_after
 from supportable.plan.search.baseline import Baseline, build_search_exceptions
 from supportable.plan.search.conflicts import find_conflict
-from supportable.plan.search.requirements import may_be_silent
+from supportable.plan.search.options import CHECK_ONLY
+from supportable.plan.search.requirements import Requirement, RequirementSet, may_be_silent
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
 from supportable.plan.search.search_facts import SearchExceptions
-from supportable.plan.search.search_space import CHECK_ONLY, Requirement, RequirementSet, SearchSpace
+from supportable.plan.search.search_space import SearchSpace
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import Compiled, Outcomes
 from supportable.policy.tables.procedures import host_fields

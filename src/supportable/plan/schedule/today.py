@@ -13,8 +13,8 @@ from supportable.plan.schedule.escapes import find_escapes, follow_fixes, keep_f
 from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.minor_updates import prefer_newest_minor
 from supportable.plan.schedule.target_search import PLATFORMS, TargetResult, TargetSearch
-from supportable.plan.search.requirements import may_be_silent
-from supportable.plan.search.search_space import CHECK_ONLY, YOU
+from supportable.plan.search.options import CHECK_ONLY
+from supportable.plan.search.requirements import YOU, may_be_silent
 from supportable.plan.search.simplify import simplify_choice
 
 INCONCLUSIVE_ROUNDS_MAX = 5

@@ -3,8 +3,8 @@
 from __future__ import annotations
 
 from supportable.facts.fact import Absence, Value
+from supportable.plan.search.options import CHECK_ONLY
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
-from supportable.plan.search.search_space import CHECK_ONLY
 from supportable.verdict.deciding import FactRef
 
 WorkSignature = frozenset[tuple[FactRef, Value | Absence]]

@@ -11,15 +11,15 @@ from typing import NamedTuple
 
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.facts import field_names
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import All, Condition, Order, conjuncts
 from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.derived import derivation_rules, is_derived
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import atoms_of, fits, is_family_test
-from supportable.facts.vocabulary import per_catalogue
 from supportable.plan.model.cost_model import CostModel
-from supportable.plan.search.search_space import RequirementSet
+from supportable.plan.search.requirements import RequirementSet
 from supportable.policy.tables.defaults import AS_REQUIRED, Default, defaults
 from supportable.policy.tables.products import cluster_service
 from supportable.verdict.deciding import FactRef

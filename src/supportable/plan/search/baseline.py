@@ -33,8 +33,8 @@ from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.model.successors import on_successor, with_newest_software
 from supportable.plan.search import assumed_facts
 from supportable.plan.search.excused_requirements import find_unknown_and_lifted, needs_more_nodes, reads_reset_fact
+from supportable.plan.search.requirements import Requirement, RequirementSet
 from supportable.plan.search.search_facts import SearchExceptions
-from supportable.plan.search.search_space import Requirement, RequirementSet
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.tables.causes import find_cause

@@ -14,7 +14,7 @@ from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_MINOR_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.model.future_rules import day_of
-from supportable.plan.search.search_space import YOU, Requirement, RequirementSet
+from supportable.plan.search.requirements import YOU, Requirement, RequirementSet
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS, listings_of
 from supportable.policy.tables.products import minor_release_rules
 

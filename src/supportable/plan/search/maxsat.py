@@ -21,8 +21,9 @@ from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.search.alternatives import signature_of
 from supportable.plan.search.goals import FactGoal, Goal
 from supportable.plan.search.lower_bounds import INFINITE_COST
+from supportable.plan.search.options import CHECK_ONLY
 from supportable.plan.search.search import Choice, Planner, SearchResult, select_requirements
-from supportable.plan.search.search_space import CHECK_ONLY, NO_POLICY_APPLIES
+from supportable.plan.search.search_space import NO_POLICY_APPLIES
 from supportable.verdict.deciding import FactRef
 
 YES, NO = 1, -1

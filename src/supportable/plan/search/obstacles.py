@@ -11,8 +11,10 @@ from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.model.cost_model import CostModel, can_reach, release_family
+from supportable.plan.search.options import CHECK_ONLY
+from supportable.plan.search.requirements import Requirement
 from supportable.plan.search.search_facts import owners_of
-from supportable.plan.search.search_space import CHECK_ONLY, Requirement, SearchSpace
+from supportable.plan.search.search_space import SearchSpace
 from supportable.verdict.deciding import FactRef
 
 KEPT, ALLOWED = "excluded by --keep", "restricted by --allow"

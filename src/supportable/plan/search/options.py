@@ -12,7 +12,8 @@ from typing import Any
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, Field
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.model.cost_model import can_reach, distance_between, release_family
 from supportable.plan.search.requirements import Option, Requirement, is_number_of_topic

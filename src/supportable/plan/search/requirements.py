@@ -12,15 +12,16 @@ from typing import NamedTuple
 
 from supportable.errors import Place
 from supportable.facts.builds import VERSION
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Always, Condition, Is, Not, Order, Present, Same, conjuncts, holds, parts_of, walk
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.truth import UNKNOWN
-from supportable.facts.vocabulary import per_catalogue
 from supportable.plan.model.chosen_values import FactValue
-from supportable.plan.model.cost_model import CompatibilityRule, CostModel
+from supportable.plan.model.cost_model import CostModel
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier, conditions_read, fields_in, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_TRUE, NOT_APPLICABLE, Compiled, compile_pack
+from supportable.policy.tables.moves import CompatibilityRule
 from supportable.verdict.deciding import candidate_values
 
 YOU = "you"

@@ -14,8 +14,9 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Known, Value
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.chosen_values import FactValue
-from supportable.plan.model.cost_model import CostModel, FieldMove, Price, release_family
+from supportable.plan.model.cost_model import CostModel, Price, release_family
 from supportable.plan.search.requirements import RequirementSet
+from supportable.policy.tables.moves import FieldMove
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.upgrades.releases import later_releases, releases_for
 from supportable.upgrades.successors import releases_to_avoid

@@ -14,14 +14,13 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.chosen_values import FactValue, with_chosen_values
-from supportable.plan.model.cost_model import CostModel, FieldMove
-from supportable.plan.search.options import CHECK_ONLY, OptionFinder
-from supportable.plan.search.requirements import YOU, Atom, Option, Requirement, RequirementSet, is_number_of_topic
+from supportable.plan.model.cost_model import CostModel
+from supportable.plan.search.options import OptionFinder
+from supportable.plan.search.requirements import Option, Requirement, RequirementSet, is_number_of_topic
 from supportable.plan.search.search_facts import SearchExceptions, SearchFacts
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Listings, Outcomes, listings_of
+from supportable.policy.tables.moves import FieldMove
 from supportable.verdict.deciding import FactRef
-
-__all__ = ["CHECK_ONLY", "NO_POLICY_APPLIES", "YOU", "Atom", "Option", "Requirement", "RequirementSet", "SearchSpace"]
 
 NO_POLICY_APPLIES = -1
 """A pseudo requirement number: an issuer that must have an applicable requirement has none."""

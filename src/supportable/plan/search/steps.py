@@ -17,18 +17,20 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Fact, Value
 from supportable.facts.fields import LISTINGS, sort_field_names
 from supportable.plan.model.chosen_values import FactValue, with_chosen_values
-from supportable.plan.model.cost_model import CostModel, FieldMove, Price
+from supportable.plan.model.cost_model import CostModel, Price
 from supportable.plan.model.releases import choose_new_minors
 from supportable.plan.search.alternatives import find_equally_cheap
 from supportable.plan.search.conflicts import find_conflict
 from supportable.plan.search.obstacles import BlockedRequirement, explain_blocked
+from supportable.plan.search.requirements import Requirement
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult
 from supportable.plan.search.search_facts import group_by_field, owners_of
-from supportable.plan.search.search_space import NO_POLICY_APPLIES, Requirement
+from supportable.plan.search.search_space import NO_POLICY_APPLIES
 from supportable.plan.search.simplify import simplify_choice
 from supportable.plan.search.want_pack import is_wish
 from supportable.policy.engine.clauses import Level
 from supportable.policy.engine.compile import CODE_TRUE, Compiled, listings_of
+from supportable.policy.tables.moves import FieldMove
 from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict, judge
 

@@ -14,10 +14,10 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.formatting.words import joined
-from supportable.plan.model.cost_model import CompatibilityRule
 from supportable.plan.search.requirements import YOU, clause_of
 from supportable.policy.engine.clauses import Clause, Level, Pack, Tier
 from supportable.policy.engine.compile import Compiled, compile_pack
+from supportable.policy.tables.moves import CompatibilityRule
 from supportable.upgrades.releases import find_end_of_updates
 
 _WANT_PREFIX = "--want "

@@ -18,10 +18,11 @@ from supportable.answer.assuming.oldest_node import only_nodes, with_oldest_vers
 from supportable.facts.builds import CUMULATIVE_UPDATE
 from supportable.facts.field_names import EDITION, OS_MINOR_RELEASE, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
-from supportable.plan.schedule.advice import Advice, Phase, WorkOrder, build_advice, list_offers, schedule_at_once
+from supportable.plan.schedule.advice import Advice, WorkOrder, build_advice, list_offers
 from supportable.plan.schedule.hazards import is_new_failure
 from supportable.plan.schedule.limits import admits
 from supportable.plan.schedule.planned import Planned
+from supportable.plan.schedule.timetable import Phase, schedule_at_once
 from supportable.plan.schedule.today import plan_for_today
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import Plan, Solution, build_solution, judge_for, list_duties

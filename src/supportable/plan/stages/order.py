@@ -4,9 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from supportable.plan.schedule.advice import Phase, WorkOrder, list_offers, make_safe, phases_for
+from supportable.plan.schedule.advice import WorkOrder, list_offers, make_safe, phases_for
 from supportable.plan.schedule.first_node import with_temporary_problems
-from supportable.plan.schedule.timetable import schedule_phases
+from supportable.plan.schedule.timetable import Phase, schedule_phases
 from supportable.plan.stages.targets import Targets
 
 

@@ -32,13 +32,14 @@ from supportable.facts.short_term import long_term_only
 from supportable.formatting.words import day_in_words
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.program_limits import is_other_instance, name_release
-from supportable.plan.schedule.advice import Advice, Phase
+from supportable.plan.schedule.advice import Advice
 from supportable.plan.schedule.due_dates import Deadline, earliest
 from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.planned import Planned, is_below
 from supportable.plan.schedule.scheduled_step import ProgramChange, ScheduledStep, follow_steps
+from supportable.plan.schedule.timetable import Phase
 from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.upgrades.releases import is_later

@@ -24,7 +24,7 @@ from supportable.formatting.words import joined
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.option_values import AllowedValues, parse_field_values
 from supportable.plan.model.program_limits import is_other_instance, name_product, name_release
-from supportable.plan.schedule.advice import Advice, Phase, find_short_time
+from supportable.plan.schedule.advice import Advice, find_short_time
 from supportable.plan.schedule.due_dates import earliest
 from supportable.plan.schedule.ended_targets import EndedTarget
 from supportable.plan.schedule.evaluator import ResultEvaluator
@@ -32,6 +32,7 @@ from supportable.plan.schedule.hazards import Hazard
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
+from supportable.plan.schedule.timetable import Phase
 from supportable.plan.search.steps import Plan, Solution
 from supportable.plan.stages.program_work import PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
 from supportable.plan.stages.shared_work import SharedWork

@@ -9,7 +9,7 @@ from supportable.answer.life_cycle.minor_fixes import find_ended_fixes
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.plan.path.path import Rollout, plan_rollout
 from supportable.plan.schedule.advice import Advice, WorkOrder, build_advice, find_stopgap, sort_as_advised
-from supportable.plan.schedule.phases import MIGRATION_FIELDS
+from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.search.steps import Solution
 from supportable.plan.stages.request import Request

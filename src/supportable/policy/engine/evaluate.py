@@ -9,8 +9,7 @@ from typing import NamedTuple
 
 from supportable.facts import conditions
 from supportable.facts.deployment import Deployment, Item, Listing
-from supportable.facts.fact import ABSENT, Absent, Fact, Known, Unknown
-from supportable.facts.fact import FactUsed as FactUsed
+from supportable.facts.fact import ABSENT, Absent, Fact, FactUsed, Known, Unknown
 from supportable.facts.fields import FIELDS
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN, Truth, all_of, any_of, negate
 

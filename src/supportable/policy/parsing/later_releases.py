@@ -13,11 +13,11 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TypeGuard
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import All, Always, Any, Condition, Every, InMatrix, Is, Matrix, Not, Order, Row, Some, parts_of, walk
 from supportable.facts.dates import UNDATED
 from supportable.facts.fields import FIELDS, family_of
 from supportable.facts.truth import FALSE, UNKNOWN
-from supportable.facts.vocabulary import per_catalogue
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.tables.release_dates import dated_releases
 

@@ -11,7 +11,8 @@ from collections.abc import Iterator
 
 from supportable.facts.collection_methods import ASK
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, Field, ListingKind
+from supportable.facts.field_types import Field, ListingKind
+from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX
 from supportable.files.yaml_checks import Problems, check_keys, one_of, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.parsing.parse_collect import COLLECT, parse_collect

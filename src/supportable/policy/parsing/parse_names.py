@@ -13,8 +13,9 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.facts.catalogue import Family
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import ISSUER, SERIES, Family, Name
+from supportable.facts.vocabulary import ISSUER, SERIES, Name
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar, as_list
 from supportable.policy.parsing.parse_values import (

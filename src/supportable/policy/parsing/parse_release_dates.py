@@ -12,11 +12,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
+from supportable.facts.catalogue import Family
 from supportable.facts.conditions import Is, Order, Present, Row
 from supportable.facts.dates import ValidityPeriod, is_date
 from supportable.facts.fact import Absence
 from supportable.facts.fields import FIELDS
-from supportable.facts.vocabulary import Family
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.policy.parsing import parse_values

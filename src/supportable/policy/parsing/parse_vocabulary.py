@@ -13,11 +13,12 @@ from functools import partial
 from typing import Concatenate, NamedTuple, ParamSpec, TypeVar
 
 from supportable.errors import PackError
-from supportable.facts.catalogue import BUILT_IN, Scope, active_scope
+from supportable.facts.catalogue import BUILT_IN, SHIPPED, Scope, Vocabulary, active_scope
+from supportable.facts.catalogue_extension import extend_catalogue
 from supportable.facts.conditions import Condition
-from supportable.facts.fields import Field
+from supportable.facts.field_types import Field
 from supportable.facts.shared_names import NEVER_DISPLACED, is_built_in, is_nested, list_displaced, without_displacing
-from supportable.facts.vocabulary import RELEASE_DATES, SHIPPED, SHOWN_AS, Name, Vocabulary, extend_catalogue, table
+from supportable.facts.vocabulary import RELEASE_DATES, SHOWN_AS, Name, table
 from supportable.files.cache import dumps
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems, check_keys

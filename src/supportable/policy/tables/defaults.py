@@ -5,11 +5,12 @@ from enum import Enum
 from typing import NamedTuple
 
 from supportable.errors import Place
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import Absence, Value
 from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.shared_names import displaced_names
-from supportable.facts.vocabulary import per_catalogue, ranked_table, table
+from supportable.facts.vocabulary import ranked_table, table
 from supportable.policy.engine.fixes import Fix
 from supportable.policy.tables.choices import Choice
 

@@ -5,10 +5,11 @@ from enum import StrEnum
 from typing import NamedTuple
 
 from supportable.errors import Place
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Condition, Is
 from supportable.facts.fact import Absence, Value
 from supportable.facts.scopes import fits
-from supportable.facts.vocabulary import per_catalogue, ranked_table, table
+from supportable.facts.vocabulary import ranked_table, table
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.release_dates import dated_releases
 

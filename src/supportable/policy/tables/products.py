@@ -3,8 +3,9 @@
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Condition
-from supportable.facts.vocabulary import per_catalogue, ranked_table, table
+from supportable.facts.vocabulary import ranked_table, table
 
 
 class CandidateValues(NamedTuple):

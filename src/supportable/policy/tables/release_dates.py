@@ -8,10 +8,11 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Is, Order, Present, Row
 from supportable.facts.dates import ValidityPeriod, add_days, next_date, years_after
 from supportable.facts.fact import Value
-from supportable.facts.vocabulary import per_catalogue, release_date_tables
+from supportable.facts.vocabulary import release_date_tables
 
 OUT = "out"
 """The name of the release date, where a table asks for an end."""

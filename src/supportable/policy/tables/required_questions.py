@@ -7,9 +7,10 @@ silence is never support.
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import Absence, Value
-from supportable.facts.vocabulary import per_catalogue, ranked_table, table
+from supportable.facts.vocabulary import ranked_table, table
 
 UNRELEASED = "unreleased-update"
 """The value of `answers` for a statement about releases and updates that do not exist, or not yet."""

@@ -23,20 +23,11 @@ from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of
 from supportable.serve.api.sources import matches_json, source_json
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources.changes import FactChange
-from supportable.serve.sources.readings import system_id_of
+from supportable.serve.sources.readings import SavedDeployment, system_id_of
 from supportable.serve.storage import selection
 from supportable.serve.storage.knowledge import check_size
 from supportable.serve.use_cases import deployments, intake, steps, support_calendar, system_sources, systems, waivers
-from supportable.serve.use_cases.deployments import (
-    ADDING_INPUTS,
-    FEWER_NODES,
-    MACHINE,
-    NAME,
-    OWNER,
-    PROGRAMS,
-    DeploymentStatus,
-    SavedDeployment,
-)
+from supportable.serve.use_cases.deployments import ADDING_INPUTS, FEWER_NODES, MACHINE, NAME, OWNER, PROGRAMS, DeploymentStatus
 from supportable.serve.use_cases.fact_rows import fact_groups
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FACTS, FILES, PASTED
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS

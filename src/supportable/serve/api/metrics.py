@@ -12,6 +12,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, datetime
 from importlib.util import find_spec
 from math import inf
+from sqlite3 import Row
 from types import SimpleNamespace
 from typing import TYPE_CHECKING, Any
 
@@ -22,7 +23,6 @@ from supportable.serve.notify import outbox
 from supportable.serve.refusals import missing_package
 from supportable.serve.storage import acceptances, held, names, selection
 from supportable.serve.storage.answers import NO_OWNER, owner_label
-from supportable.serve.storage.database import Row
 from supportable.serve.storage.selection import Where
 from supportable.serve.storage.summaries import END, STATUSES
 from supportable.serve.use_cases import fleets, systems

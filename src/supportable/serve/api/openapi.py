@@ -30,8 +30,8 @@ from supportable.serve.use_cases.deployments import PROGRAMS
 from supportable.serve.use_cases.fleets import MAPPING
 from supportable.serve.use_cases.intake import FACTS
 from supportable.serve.use_cases.questions import ANSWERS, FIELD, VALUE
-from supportable.serve.web.calls import API, MB, MEDIA, Call, Route
-from supportable.serve.web.inputs import LINE_MAX, TEXT_MAX, Input
+from supportable.serve.web.calls import API, MEDIA, Call, Route
+from supportable.serve.web.inputs import LINE_MAX, MB, TEXT_MAX, Input
 
 _SUBJECTS = {
     "systems": systems.ROUTES,

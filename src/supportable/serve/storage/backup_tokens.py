@@ -9,10 +9,11 @@ Versions up to 0.8.0 neither write nor read that file. Whichever version restore
 from __future__ import annotations
 
 from pathlib import Path
+from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.serve import clock
-from supportable.serve.storage.database import Database, Row, open_database
+from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.folder import DATABASE
 from supportable.serve.storage.keys import TOKEN
 

@@ -13,7 +13,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager
 from importlib.util import find_spec
 from pathlib import Path
-from sqlite3 import Row as Row
+from sqlite3 import Row
 from typing import TYPE_CHECKING, Literal
 
 from supportable.errors import StoreError

@@ -14,10 +14,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable, Sequence
+from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.serve.storage import names
-from supportable.serve.storage.database import Database, Row
+from supportable.serve.storage.database import Database
 from supportable.serve.storage.names import NamedSystem
 
 BY_REPORT, BY_EXPORT, BY_UPLOAD, LOST = "report", "export", "upload", "lost"

@@ -13,6 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 from hashlib import sha256
+from sqlite3 import Row
 
 from starlette.responses import Response
 
@@ -41,11 +42,10 @@ from supportable.serve.access.people import everybody
 from supportable.serve.identifying import nodes
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
 from supportable.serve.storage import replies
-from supportable.serve.storage.database import Row
 from supportable.serve.use_cases import components, deployments, entries, intake
 from supportable.serve.use_cases.questions import AS_OF
-from supportable.serve.web.calls import MB, Call, download
-from supportable.serve.web.inputs import Input, label_choices
+from supportable.serve.web.calls import Call, download
+from supportable.serve.web.inputs import MB, Input, label_choices
 from supportable.serve.work import tasks
 
 OPENING_INPUTS = (

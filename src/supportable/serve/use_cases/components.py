@@ -13,7 +13,8 @@ from supportable.case.log.case_file import CaseFile
 from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
 from supportable.facts.component import Component
-from supportable.facts.third_party import component_kinds, component_named
+from supportable.facts.component_tables import component_kinds
+from supportable.facts.third_party import component_named
 from supportable.serve.refusals import Refusal
 
 

@@ -13,6 +13,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import takewhile
+from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.advisor import Advice
@@ -33,13 +34,11 @@ from supportable.serve.sources.changes import changes_between, is_same_state
 from supportable.serve.sources.disputes import DisputeSide, settle_disputes
 from supportable.serve.sources.entry_times import find_entry_times
 from supportable.serve.sources.program_edits import set_programs
-from supportable.serve.sources.readings import NAME_MAX, DeploymentStore
-from supportable.serve.sources.readings import SavedDeployment as SavedDeployment
+from supportable.serve.sources.readings import NAME_MAX, DeploymentStore, SavedDeployment
 from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined, reports, sources
 from supportable.serve.storage.answers import NO_OWNER
-from supportable.serve.storage.database import Row
-from supportable.serve.storage.knowledge import PROGRAMS_MAX, StoredEvidence, with_deployment_name
+from supportable.serve.storage.knowledge import PROGRAMS_MAX, StoredEvidence, has_facts, with_deployment_name
 from supportable.serve.storage.summaries import with_end_of_answer
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.use_cases.chosen_facts import join_chosen, read_chosen
@@ -151,7 +150,7 @@ def create(call: Call) -> SavedDeployment:
     how, evidence, words = intake.read_sent_evidence(call) or ("", None, "")
     if evidence is not None:
         evidence = merging.apply_answers(intake.with_sent_words(evidence, words), answers_of(call.given))
-    if evidence is None or not (intake.has_facts(evidence.reading.deployment) or evidence.reading.asides.mentioned):
+    if evidence is None or not (has_facts(evidence.reading.deployment) or evidence.reading.asides.mentioned):
         raise Refusal(422, "no facts were found for this deployment", "send files or text, or specify its product and operating system")
     return save(call, add_new(call, evidence, name=call["name"], owner=call.given.get("owner", "")), how=how)
 

@@ -14,6 +14,7 @@ from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import partial
 from pathlib import PurePath
 from secrets import token_hex
+from sqlite3 import Row
 from typing import Any, NamedTuple
 
 from supportable.errors import ErrorDetail
@@ -25,15 +26,14 @@ from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import acceptances, held, joined
-from supportable.serve.storage.database import Row
 from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_profile
 from supportable.serve.storage.held import HeldExport, HoldReason
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import AnswerSource, StoredFleet
 from supportable.serve.use_cases.export_checks import SuspectExport, check_export, suspect_if_refused
 from supportable.serve.use_cases.plan_options import read_until
-from supportable.serve.web.calls import MB, Call
-from supportable.serve.web.inputs import Input, Upload
+from supportable.serve.web.calls import Call
+from supportable.serve.web.inputs import MB, Input, Upload
 from supportable.serve.work import fleet_tasks
 from supportable.serve.work.tasks import ReportTexts
 from supportable.serve.work.workers import Progress

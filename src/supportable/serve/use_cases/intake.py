@@ -27,8 +27,7 @@ from supportable.facts.fact import USER_INPUT
 from supportable.search.query import TEXT_MAX
 from supportable.serve import clock
 from supportable.serve.refusals import Refusal, with_problems
-from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json
-from supportable.serve.storage.knowledge import has_facts as has_facts
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, has_facts
 from supportable.serve.use_cases.questions import read_pasted_output
 from supportable.serve.use_cases.upgrade_requests import list_requests, read_description
 from supportable.serve.web.inputs import MB, Input

@@ -31,13 +31,13 @@ from supportable.serve.sources.older_reports import current_facts_of_report, wit
 from supportable.serve.sources.readings import NAME_MAX, SavedDeployment, SourceStep
 from supportable.serve.storage import joined, keys, refused_reports, reports
 from supportable.serve.storage.answers import owner_label
-from supportable.serve.storage.knowledge import ITEMS_MAX, StoredEvidence, evidence_from_json
+from supportable.serve.storage.knowledge import ITEMS_MAX, StoredEvidence, evidence_from_json, has_facts
 from supportable.serve.storage.refused_reports import RefusedReport
 from supportable.serve.storage.reports import StoredReport
-from supportable.serve.use_cases import deployments, intake
+from supportable.serve.use_cases import deployments
 from supportable.serve.use_cases.report_refusals import UnconfirmedMove, WrongNode
-from supportable.serve.web.calls import MB, Call
-from supportable.serve.web.inputs import Input
+from supportable.serve.web.calls import Call
+from supportable.serve.web.inputs import MB, Input
 from supportable.serve.work.node_bundles import read_bundle
 
 BUNDLE = Input("bundle", "Bundle", "file", required=True)
@@ -57,7 +57,7 @@ def receive(call: Call) -> ReportReceipt:
     upload = call[BUNDLE.name]
     node, collected_at, text = call.console.readers.start(partial(read_bundle, upload.path, call.console.question()), reuse=True).result()
     sent = evidence_from_json(text)
-    if not intake.has_facts(sent.reading.deployment):
+    if not has_facts(sent.reading.deployment):
         raise Refusal(422, "no fact was read from the bundle", "run `supportable collect` as root, and read what it could not collect")
     call.database.begin()
     token = keys.token_with_id(call.database, call.who.token)
@@ -158,7 +158,7 @@ def _is_only_a_machine(call: Call, stored: SavedDeployment, node: str) -> bool:
         return False
     by_people = combining.without_live_facts(stored.known).reading
     has_parts = bool(joined.parts_of(call.database, stored.id))
-    return not (has_parts or by_people.waivers or intake.has_facts(by_people.deployment))
+    return not (has_parts or by_people.waivers or has_facts(by_people.deployment))
 
 
 def _name_after_cluster(call: Call, stored: SavedDeployment, sent: StoredEvidence) -> SavedDeployment:

@@ -9,6 +9,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import islice
+from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.serve.access import tokens
@@ -17,11 +18,9 @@ from supportable.serve.refusals import Refusal
 from supportable.serve.sources import joining, live_sources
 from supportable.serve.sources.changes import FactChange, changes_between, is_same_state, revert_step
 from supportable.serve.sources.entry_times import find_entry_times
-from supportable.serve.sources.readings import SourceStep
-from supportable.serve.storage.database import Row
+from supportable.serve.sources.readings import SavedDeployment, SourceStep
 from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.use_cases import deployments, merging
-from supportable.serve.use_cases.deployments import SavedDeployment
 from supportable.serve.use_cases.waivers import with_waiver
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input

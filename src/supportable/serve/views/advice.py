@@ -37,8 +37,8 @@ from supportable.serve import clock
 from supportable.serve.refusals import Refusal
 from supportable.serve.use_cases import cases, components, deployments, intake
 from supportable.serve.views.frame import go_to, show
-from supportable.serve.web.calls import MB, Call, Route, address
-from supportable.serve.web.inputs import Input
+from supportable.serve.web.calls import Call, Route, address
+from supportable.serve.web.inputs import MB, Input
 from supportable.serve.work import tasks
 
 _DEMAND = Input("demand", "What support told you", choices=DEMAND_WORDS, help="Leave it empty to see all that it may and may not do.")

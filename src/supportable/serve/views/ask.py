@@ -23,8 +23,9 @@ from supportable.case.advice.advice import advise
 from supportable.errors import SupportableError
 from supportable.evidence.plain_values import Answers
 from supportable.serve import clock
+from supportable.serve.storage.knowledge import has_facts
 from supportable.serve.use_cases import deployments, questions
-from supportable.serve.use_cases.intake import has_facts, read_sent_output
+from supportable.serve.use_cases.intake import read_sent_output
 from supportable.serve.views.answer import FormTarget, answer_values
 from supportable.serve.views.frame import go_to, show
 from supportable.serve.views.overview import overview

@@ -13,6 +13,7 @@ import json
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from functools import partial
+from sqlite3 import Row
 from typing import Any
 
 from starlette.responses import Response
@@ -23,10 +24,9 @@ from supportable.case.stores.store import CaseRow
 from supportable.serve import clock
 from supportable.serve.refusals import not_found
 from supportable.serve.sources.disputes import list_disputes
-from supportable.serve.sources.readings import system_id_of
+from supportable.serve.sources.readings import SavedDeployment, system_id_of
 from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import joined
-from supportable.serve.storage.database import Row
 from supportable.serve.storage.knowledge import with_programs
 from supportable.serve.storage.sources import AnswerSource
 from supportable.serve.use_cases import (
@@ -41,7 +41,7 @@ from supportable.serve.use_cases import (
     system_sources,
     waivers,
 )
-from supportable.serve.use_cases.deployments import ADDING_INPUTS, FEWER_NODES, MACHINE, NAME, OWNER, SavedDeployment
+from supportable.serve.use_cases.deployments import ADDING_INPUTS, FEWER_NODES, MACHINE, NAME, OWNER
 from supportable.serve.use_cases.fact_rows import common_folder, fact_groups, question_forms
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FILES, PASTED
 from supportable.serve.use_cases.listed_products import NODE_COUNT, PRODUCT_LISTS, list_inputs

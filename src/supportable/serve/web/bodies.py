@@ -25,8 +25,7 @@ from starlette.types import Message
 
 from supportable.errors import UsageError
 from supportable.serve.refusals import Refusal, with_problems
-from supportable.serve.web.calls import MB
-from supportable.serve.web.inputs import Upload, parse_json_object
+from supportable.serve.web.inputs import MB, Upload, parse_json_object
 
 FILES_MAX, FIELDS_MAX = 500, 2_000
 SILENCE_S = 60

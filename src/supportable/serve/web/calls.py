@@ -23,8 +23,7 @@ from supportable.serve.refusals import Refusal
 from supportable.serve.storage import replies
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.serving import open_cases
-from supportable.serve.web.inputs import MB as MB
-from supportable.serve.web.inputs import Input
+from supportable.serve.web.inputs import MB, Input
 
 API, METRICS, MCP = "/api/v1", "/metrics", "/mcp"
 MEDIA = {"html": "text/html", "json": "application/json", "ics": "text/calendar", "csv": "text/csv", "zip": "application/zip"}

@@ -172,7 +172,7 @@ def write_report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until:
         return {form: over_time.render_forecast(coming, form, 80) for form in ("html", "json", "ics")}
     if kind.startswith("plan"):
         from supportable.fleet.planning import make
-        from supportable.plan.make import Request
+        from supportable.plan.stages.request import Request
 
         planned = make.plan_fleet(fleet_question, Request(), book, report_progress, cache)
         return {"xlsx": book.read_bytes()} if book else {form: make.render(planned, form, 80) for form in ("html", "json")}

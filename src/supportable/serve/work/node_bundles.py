@@ -9,8 +9,9 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 from supportable.checking.instances import keep_worst_instance
+from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.layouts.manifest import MANIFEST, Manifest, parse_manifest
-from supportable.evidence.opening.walking import LoadedFile, open_files
+from supportable.evidence.opening.walking import open_files
 from supportable.evidence.read import Reading, read_files
 from supportable.facts.item_names import item_key
 from supportable.facts.namesakes import Namesakes

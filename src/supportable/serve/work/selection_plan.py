@@ -24,7 +24,8 @@ from supportable.fleet.planning.schedule import Configuration, Job, list_work
 from supportable.fleet.reports import plan_words
 from supportable.fleet.rows.normal_form import deployment_with_doubts, topics_among
 from supportable.formatting.numbers import many
-from supportable.plan.make import Planning, Request
+from supportable.plan.make import Planning
+from supportable.plan.stages.request import Request
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
 from supportable.report.system_rows import describe_urgency

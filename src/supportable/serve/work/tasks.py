@@ -81,13 +81,15 @@ def plan(
 ) -> ReportTexts:
     """Return the plan for a deployment."""
     from supportable.plan import make
+    from supportable.plan.output import formats
+    from supportable.plan.stages.request import Request
 
-    request = make.Request(until=until, path=path, in_place=in_place, ignore_unread=ignore_unread, want=want or {})
+    request = Request(until=until, path=path, in_place=in_place, ignore_unread=ignore_unread, want=want or {})
     try:
         planned = requested.plan(reading, request, query) if requested else make.plan(reading, request, query)
     except ContradictionError as error:
         raise SupportableError(f"{error.headline}\n{error.message}", None, error.hint) from None
-    report = {form: make.render(planned, form) for form in ("html", "json")}
+    report = {form: formats.render(planned, form) for form in ("html", "json")}
     questions = [[entry["text"], entry["fields"], entry["how"]] for entry in json.loads(report["json"])["advice"]["questions"]]
     assumptions = [entry._replace(value=None) for entry in planned.advice.last.assumed]
     report[OPEN_QUESTIONS] = json.dumps([questions, assumptions])

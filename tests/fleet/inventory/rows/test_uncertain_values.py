@@ -8,7 +8,7 @@ import pytest
 
 from supportable.fleet import judging
 from supportable.fleet.planning.make import plan_fleet
-from supportable.plan.make import Request
+from supportable.plan.stages.request import Request
 
 DAY = "2026-12-18"
 MAPPING = """\

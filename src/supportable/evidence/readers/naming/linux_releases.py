@@ -12,11 +12,11 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.shown_releases import ShownBy, shown_releases
-from supportable.facts.vocabulary import per_catalogue
 
 _SUSE = re.compile(r"SUSE Linux Enterprise (?:Server )?(for SAP (?:[Aa]pplications )?)?([0-9]{2})(?:(?: SP|\.)([0-9]))?(?: .*)?")
 _RED_HAT = re.compile(r"Red Hat Enterprise Linux(?: Server)?(?: release)? ([0-9]{1,2})(?:\.([0-9]{1,2}))?(?: .*)?")

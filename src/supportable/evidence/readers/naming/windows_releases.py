@@ -10,11 +10,11 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import Observation, Source
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.shown_releases import ShownBy, shown_releases
-from supportable.facts.vocabulary import per_catalogue
 
 # Win32_OperatingSystem.OperatingSystemSKU: https://learn.microsoft.com/windows/win32/cimwin32prov/win32-operatingsystem
 EDITIONS_BY_SKU = {7: "standard", 8: "datacenter", 10: "enterprise"}

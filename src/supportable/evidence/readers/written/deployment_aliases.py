@@ -42,7 +42,8 @@ from supportable.facts.field_names import (
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.fields import FIELDS, LOOSE_VERSION, THIRD_PARTY, UNKNOWN_KEY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS, LOOSE_VERSION, UNKNOWN_KEY
 from supportable.facts.programs import Program
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 

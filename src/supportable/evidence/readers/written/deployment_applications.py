@@ -23,7 +23,8 @@ from supportable.evidence.names.applications import (
     read_application,
     split_applications,
 )
-from supportable.evidence.names.written import Facts, read_value
+from supportable.evidence.names.named_values import Facts
+from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written import deployment_software
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_facts import FactLocation

@@ -14,7 +14,8 @@ from supportable.evidence.readers.written.deployment_facts import FactLocation, 
 from supportable.facts.component_tables import component_kinds, kind_named, products_in
 from supportable.facts.fact import Observation, ParsedPhrase, Source
 from supportable.facts.field_names import REPLICATION, REPLICATION_PRODUCT
-from supportable.facts.fields import THIRD_PARTY, UNKNOWN_KEY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import UNKNOWN_KEY
 from supportable.facts.named_components import LOADED, ResolvedComponent, of_product, resolve_component
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 

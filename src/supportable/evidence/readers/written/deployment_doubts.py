@@ -15,9 +15,10 @@ from collections.abc import Iterator, Sequence
 from supportable.errors import ErrorDetail
 from supportable.evidence.names.acceptance import is_among, name_feature, spell_name
 from supportable.evidence.names.descriptions import describe_values
+from supportable.evidence.names.named_values import Facts, WrittenValue
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.names.typed_secrets import redact_typed
-from supportable.evidence.names.written import Facts, WrittenValue, read_value
+from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_facts import FactLocation, FileEntry, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import is_null
 from supportable.facts.fact import NOT_UNDERSTOOD, THIS_MACHINE, NameList, Observation, ParsedPhrase, UnclearInput

@@ -13,8 +13,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from supportable.errors import ErrorDetail, Place
+from supportable.evidence.names.named_values import WrittenValue
 from supportable.evidence.names.side_applications import NAMING_FIELDS, describes_application, find_side_applications, set_aside
-from supportable.evidence.names.written import WrittenValue
 from supportable.facts.build_levels import list_contradicting_packs
 from supportable.facts.builds import SERVICE_PACK
 from supportable.facts.fact import THIS_MACHINE, Absence, NameList, Observation, ParsedPhrase, Source, UnclearInput, Value

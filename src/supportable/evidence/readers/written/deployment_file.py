@@ -24,10 +24,10 @@ from supportable.evidence.readers.written.deployment_facts import FileEntry
 from supportable.evidence.readers.written.deployment_mentions import list_mentions
 from supportable.evidence.readers.written.deployment_recognition import recognises
 from supportable.evidence.readers.written.deployment_walk import DeploymentWalk
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.extras import KeyNotes
 from supportable.facts.fact import NameList, Observation, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES
-from supportable.facts.vocabulary import per_catalogue
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.redaction.text import SECRET, names_secret
 

@@ -30,7 +30,8 @@ from supportable.facts.field_names import (
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, THIRD_PARTY, UNCLEAR, topic_called
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, UNCLEAR, topic_called
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 
 _HEAD_KEYS = ("type", "product", "engine", "software", "kind", "family", "name", "vendor", "provider")

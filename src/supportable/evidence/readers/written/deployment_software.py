@@ -12,13 +12,15 @@ from collections.abc import Iterable, Sequence
 from supportable.evidence.names.aliases import meanings_of
 from supportable.evidence.names.applications import read_application, split_list
 from supportable.evidence.names.keys import feature_called
-from supportable.evidence.names.written import OTHER, Facts, is_system_role, read_value
+from supportable.evidence.names.named_values import Facts
+from supportable.evidence.names.written import OTHER, is_system_role, read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_values import USES_KEY
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, THIRD_PARTY
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS
 
 _NAME_LENGTH_MAX = 100
 _NUMBERED_NAME = re.compile(r"\.?[A-Za-z].* v?\d.*")

@@ -12,7 +12,7 @@ from supportable.errors import nearest
 from supportable.evidence.names import name_of, parse_names
 from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.descriptions import describe_choices, describe_values
-from supportable.evidence.names.written import PRODUCT_FIELDS, WrittenValue
+from supportable.evidence.names.named_values import PRODUCT_FIELDS, WrittenValue
 from supportable.evidence.readers.written.deployment_facts import FactLocation, WrittenFacts
 from supportable.facts.fact import ParsedPhrase
 from supportable.facts.field_names import TOPOLOGY

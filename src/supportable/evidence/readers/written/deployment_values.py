@@ -37,7 +37,8 @@ from supportable.facts.field_names import (
     VIRTUAL,
     WORKLOAD_PRODUCT,
 )
-from supportable.facts.fields import FIELDS, THIRD_PARTY, topic_called
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS, topic_called
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar
 
 NODE_PREFIX = "nodes."

@@ -16,7 +16,8 @@ import re
 from collections.abc import Collection, Iterator
 
 from supportable.errors import ErrorDetail, Place
-from supportable.evidence.names.written import PRODUCT_FIELDS, UnreadWords, identifier_value, read_named_version, read_value, read_values
+from supportable.evidence.names.named_values import PRODUCT_FIELDS, UnreadWords
+from supportable.evidence.names.written import identifier_value, read_named_version, read_value, read_values
 from supportable.evidence.readers.written.deployment_facts import (
     FactLocation,
     FileEntry,
@@ -30,19 +31,8 @@ from supportable.evidence.readers.written.deployment_programs import record_prog
 from supportable.evidence.readers.written.deployment_site_names import SiteAndWitnessNames
 from supportable.facts.fact import ABSENT, NameList, Observation, ParsedPhrase, Source, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, VIRTUAL, WORKLOAD_PRODUCT
-from supportable.facts.fields import (
-    ACCEPT_UNCHECKED,
-    ASSUMED,
-    FIELDS,
-    LISTINGS,
-    PROGRAMS,
-    THIRD_PARTY,
-    TOPICS,
-    UNCLEAR,
-    UNKNOWN_KEY,
-    Field,
-    topic_called,
-)
+from supportable.facts.field_types import THIRD_PARTY, Field
+from supportable.facts.fields import ACCEPT_UNCHECKED, ASSUMED, FIELDS, LISTINGS, PROGRAMS, TOPICS, UNCLEAR, UNKNOWN_KEY, topic_called
 from supportable.facts.item_names import is_placeholder_name
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 

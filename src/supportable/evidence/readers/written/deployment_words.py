@@ -23,7 +23,7 @@ from supportable.evidence.names.aliases import truth_of
 from supportable.evidence.names.descriptions import describe_values
 from supportable.evidence.names.features import feature_named
 from supportable.evidence.names.keys import feature_called, label
-from supportable.evidence.names.written import PRODUCT_FIELDS, WrittenValue
+from supportable.evidence.names.named_values import PRODUCT_FIELDS, WrittenValue
 from supportable.evidence.phrases.denials import find_absence
 from supportable.evidence.phrases.features import WORDS_MAX, WordsMeaning, read_words
 from supportable.evidence.phrases.idioms import blank_spans
@@ -34,7 +34,8 @@ from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS, is_n
 from supportable.facts.component_tables import products_in
 from supportable.facts.fact import ABSENT, NOT_UNDERSTOOD, ParsedPhrase, SourceKind, UnclearInput
 from supportable.facts.field_names import CLUSTER_SOFTWARE, EXTENDED_RELEASES, HYPERVISOR, TOPOLOGY, VIRTUAL
-from supportable.facts.fields import FIELDS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, topic_called, topics_in
+from supportable.facts.field_types import THIRD_PARTY
+from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS, topic_called, topics_in
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar
 from supportable.language.words import word_list
 

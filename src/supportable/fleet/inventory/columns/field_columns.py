@@ -19,7 +19,8 @@ from typing import NamedTuple
 from supportable.evidence.names.cluster_software import name_beside_third_party
 from supportable.evidence.names.keys import field_called
 from supportable.facts.field_names import HYPERVISOR, VIRTUAL
-from supportable.facts.fields import FIELDS, Field, fold_name
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS, fold_name
 from supportable.fleet.inventory.columns.header_roles import guess_roles, is_about_other_thing
 from supportable.fleet.inventory.mapping.cell_values import fields_stated_with, is_placeholder, parse_canonical, read_cell
 from supportable.fleet.inventory.mapping.column_names import is_untitled

@@ -17,10 +17,11 @@ from typing import NamedTuple
 
 from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.descriptions import describe_choices
+from supportable.evidence.names.named_values import WrittenValue
 from supportable.evidence.names.running_releases import list_running
-from supportable.evidence.names.table import SERIES
-from supportable.evidence.names.written import WrittenValue, read_value
+from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.naming.windows_releases import WINDOWS_EVALUATION, server_builds
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
     CLUSTER_SOFTWARE,
@@ -32,8 +33,9 @@ from supportable.facts.field_names import (
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
-from supportable.facts.fields import FIELDS, TOPICS, Field, fold_name
-from supportable.facts.vocabulary import all_names, per_catalogue
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS, TOPICS, fold_name
+from supportable.facts.vocabulary import SERIES, all_names
 from supportable.facts.written_dates import iso_date
 from supportable.fleet.inventory.mapping.installed_software import may_be_other_program, name_engine, names_only_parts
 from supportable.policy.tables.exports import exports

@@ -5,9 +5,9 @@ from __future__ import annotations
 import re
 
 from supportable.evidence.names.applications import is_made_for_product, read_application
+from supportable.evidence.names.named_values import WrittenValue
 from supportable.evidence.names.product_parts import begins_with_part, is_only_part
 from supportable.evidence.names.release_names import locate_releases, read_release_name
-from supportable.evidence.names.written import WrittenValue
 from supportable.evidence.readers.databases.sql_server_objects import reported_version
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.programs import Program

@@ -11,7 +11,7 @@ from types import MappingProxyType
 
 from supportable.errors import ErrorDetail, MappingError, Place, reason_of
 from supportable.evidence.readers.naming.linux_releases import linux_releases
-from supportable.facts.vocabulary import per_catalogue
+from supportable.facts.catalogue import per_catalogue
 from supportable.files.decoding import decode
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems

@@ -23,7 +23,8 @@ from supportable.evidence.names.written import OTHER, is_system_role
 from supportable.facts.derived import topics_from
 from supportable.facts.fact import ABSENT, Absence, Source, Value
 from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_FIELD_OF, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS, Field, fold_name, topics_in
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS, LISTINGS, fold_name, topics_in
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.mapping.cell_values import (
     NO_FACTS,

@@ -16,7 +16,8 @@ from collections.abc import Mapping, Sequence
 from supportable.evidence.names.short_releases import KERNEL
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import APPLICATION_EXTENDED_SUPPORT, OS_EXTENDED_SUPPORT, OS_RELEASE, WORKLOAD_PRODUCT
-from supportable.facts.fields import FIELDS, TOPICS, Field, fold_name
+from supportable.facts.field_types import Field
+from supportable.facts.fields import FIELDS, TOPICS, fold_name
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping import parse_fields

@@ -8,7 +8,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.fields import FIELDS, LISTINGS, THIRD_PARTY, TOPIC_PREFIX, TOPICS, Field
+from supportable.facts.field_types import THIRD_PARTY, Field
+from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, TOPICS
 from supportable.files.yaml_checks import Problems, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.model import NAME_OF_ITEM, absent_value
