@@ -4,7 +4,7 @@ An outcome of the domain (unsupported, undecided) is a value, never an exception
 """
 
 import errno
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 
@@ -187,6 +187,12 @@ def reason_of(error: OSError) -> str:
         # Windows calls such a name invalid.
         return "no such file or directory"
     return (error.strerror or str(error)).lower()
+
+
+def require_choice(text: str, known: Sequence[str], what: str) -> None:
+    """Raise `UsageError`, suggesting the closest choice, unless `text` is in `known`."""
+    if text not in known:
+        raise unknown_word(text, known, what)
 
 
 def unknown_word(text: str, known: Iterable[str], what: str) -> UsageError:

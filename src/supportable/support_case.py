@@ -27,7 +27,6 @@ from supportable.case.loading import load_case
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import CaseCommand, EntryDetails, PerformAct, RecordReply, RecordTrials
 from supportable.case.log.date_input import parse_date
-from supportable.case.log.input_checks import require_one_of
 from supportable.case.log.next_step import NextStep
 from supportable.case.output.shortfalls import find_shortfall
 from supportable.case.output.text import trial_hint
@@ -36,7 +35,7 @@ from supportable.case.short_texts import truncate
 from supportable.case.stores.places import open_store, users_store
 from supportable.case.stores.store import CaseStore
 from supportable.case.words import describe_doubt, describe_event
-from supportable.errors import CaseError
+from supportable.errors import CaseError, require_choice
 from supportable.evidence.names import issuer_called
 from supportable.evidence.system_arguments import System
 from supportable.files.arguments import as_integer, as_optional_text, as_path, as_text, as_texts, require_type
@@ -151,7 +150,7 @@ class Case:
         """Return the result of one row of `advise`. Only a yes is true."""
         demand = _as_word("demand", demand)
         results = {row.demand: row.allowed for row in self.advise().rulings}
-        require_one_of(demand, tuple(results), "kind of demand in this case")
+        require_choice(demand, tuple(results), "kind of demand in this case")
         return results[demand]
 
     def next_step(self) -> NextStep | None:
@@ -162,8 +161,8 @@ class Case:
     def letter(self, kind: str = "", *, form: str = "text", sender: str = "", to: str = "") -> str:
         """Draft a letter, by default the latest that is due, as text, markdown or eml. If it is not due, the error says when it is."""
         if kind := _as_word("kind", kind):
-            require_one_of(kind, LETTER_KINDS, "kind of letter")
-        require_one_of(as_text("form", form), tuple(letter_forms.LETTER_FORMATS), "format of a letter")
+            require_choice(kind, LETTER_KINDS, "kind of letter")
+        require_choice(as_text("form", form), tuple(letter_forms.LETTER_FORMATS), "format of a letter")
         people = person_from(as_text("sender", sender)), person_from(as_text("to", to))
         with self._load() as (_, case):
             choice = choose_letter(case, kind, self._component)

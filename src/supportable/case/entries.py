@@ -19,9 +19,8 @@ from supportable.case.duties.rules import ATTRIBUTIONS, CASE_ENDS, RELATED_ANSWE
 from supportable.case.log.command_types import CloseCase, MakeRequest, RecordEntry
 from supportable.case.log.commands import EVERY_TIME
 from supportable.case.log.date_input import parse_time
-from supportable.case.log.input_checks import require_one_of
 from supportable.case.log.record_details import PRIORITIES
-from supportable.errors import UsageError
+from supportable.errors import UsageError, require_choice
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.goal import GOAL_KEYS
 
@@ -88,7 +87,7 @@ def parse_entry_time(typed: str | None, now: str) -> str:
 
 def make_closing(end: str, by: str, when: str, text: str) -> CloseCase:
     """Return the entry that closes a case. Without `by`, the provider closes it, or the customer withdraws it."""
-    require_one_of(end, CASE_ENDS, "way to end a case")
+    require_choice(end, CASE_ENDS, "way to end a case")
     usual_party = CUSTOMER if end == "withdrawn" else PROVIDER
     return CloseCase(end, by or usual_party, when, text)
 
@@ -100,7 +99,7 @@ def make_record(typed: TypedRecord, by: str, when: str, *, read_due: Callable[[s
     if len(typed.words) != 3:
         raise UsageError("a deadline needs a party, an action and a date", hint="for example: deadline customer engage-vendor 2026-12-01")
     party, act, due = typed.words
-    require_one_of(party, PARTIES, "party")
+    require_choice(party, PARTIES, "party")
     if act not in ACTS:
         # A deadline for anything other than a known action is a request.
         return MakeRequest(party, _with_text(act, typed.text), by, when, read_due(due))
@@ -119,7 +118,7 @@ def _read_details(typed: TypedRecord) -> dict[str, Any]:
         case "effort":
             return {"effort": words, "outcome": typed.outcome or "pending"}
         case "attribution":
-            require_one_of(words, ATTRIBUTIONS, "finding about the cause")
+            require_choice(words, ATTRIBUTIONS, "finding about the cause")
             # Without `--basis`, the free text is the basis.
             basis, text = (typed.basis, typed.text) if typed.basis else (typed.text, "")
             return {"attribution": words, "basis": basis, "text": text, "evidence": [list(file) for file in typed.evidence]}
@@ -128,7 +127,7 @@ def _read_details(typed: TypedRecord) -> dict[str, Any]:
         case "known-issue":
             return {"known": words}
         case "related":
-            require_one_of(words, RELATED_ANSWERS, "answer")
+            require_choice(words, RELATED_ANSWERS, "answer")
             return {"related": words}
         case "goal":
             return EVERY_TIME if words == "every-time" else _parse_goal(typed.words)
@@ -142,7 +141,7 @@ def _parse_goal(words: Sequence[str]) -> dict[str, float]:
     goal: dict[str, float] = {}
     for part in words:
         name, _, value = part.partition("=")
-        require_one_of(name, GOAL_KEYS, "part of a goal")
+        require_choice(name, GOAL_KEYS, "part of a goal")
         try:
             goal[name] = float(value)
         except ValueError:

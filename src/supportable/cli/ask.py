@@ -21,8 +21,8 @@ from typing import TYPE_CHECKING
 
 from supportable.cli.given_system import is_description, spell_arguments, spell_command
 from supportable.cli.question import policy_query_arguments, read_policy_query
-from supportable.cli.terminal import MET, colour, exit_code, print_note, print_report, read_line, require_choice, settings, width
-from supportable.errors import UsageError
+from supportable.cli.terminal import MET, colour, exit_code, print_note, print_report, read_line, settings, width
+from supportable.errors import UsageError, require_choice
 from supportable.files.save import free_name
 
 if TYPE_CHECKING:

@@ -21,8 +21,8 @@ from contextlib import ExitStack
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from supportable.cli.terminal import MET, NOT_MET, NOTHING, print_note, print_report, require_choice, set_progress, width
-from supportable.errors import UsageError, reason_of
+from supportable.cli.terminal import MET, NOT_MET, NOTHING, print_note, print_report, set_progress, width
+from supportable.errors import UsageError, reason_of, require_choice
 from supportable.evidence.collectors import collect
 from supportable.evidence.collectors.script import script, windows_script
 from supportable.formatting.words import printable

@@ -20,18 +20,8 @@ from typing import NoReturn
 
 from supportable.cli.command_table import CommandTable
 from supportable.cli.question import load_extra_packs, policy_query_arguments, read_policy_query, vocabulary_argument
-from supportable.cli.terminal import (
-    FAILED,
-    MET,
-    USAGE_ERROR,
-    Command,
-    no_arguments,
-    print_report,
-    require_choice,
-    run_chosen_command,
-    width,
-)
-from supportable.errors import SupportableError, UsageError, reason_of
+from supportable.cli.terminal import FAILED, MET, USAGE_ERROR, Command, no_arguments, print_report, run_chosen_command, width
+from supportable.errors import SupportableError, UsageError, reason_of, require_choice
 
 
 def run() -> NoReturn:

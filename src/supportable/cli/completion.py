@@ -11,7 +11,8 @@ from collections.abc import Iterator, Sequence
 
 from supportable.cli.command_table import CommandTable
 from supportable.cli.question import packs_today
-from supportable.cli.terminal import MET, Command, build_parser, print_report, require_choice
+from supportable.cli.terminal import MET, Command, build_parser, print_report
+from supportable.errors import require_choice
 
 SCRIPTS = {
     "bash": r"""_supportable() {

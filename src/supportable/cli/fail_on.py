@@ -11,8 +11,8 @@ import sys
 from collections.abc import Mapping
 
 from supportable.answer.groups import Group
-from supportable.cli.terminal import print_note, require_choice
-from supportable.errors import UsageError
+from supportable.cli.terminal import print_note
+from supportable.errors import UsageError, require_choice
 from supportable.formatting.words import counted
 
 _GROUPS = tuple(group.value for group in Group if group is not Group.FINE)

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING
 from supportable.cli import terminal
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system, spell_command
 from supportable.cli.question import issuers_argument, policy_query_arguments, read_policy_query
-from supportable.errors import ContradictionError, UsageError
+from supportable.errors import ContradictionError, UsageError, require_choice
 
 if TYPE_CHECKING:
     from supportable.plan.schedule.planned import Planned
@@ -74,8 +74,8 @@ def run(options: argparse.Namespace) -> int:
     if any(map(str.isdigit, options.to)):
         hint = "name a release with `--want workload.release=RELEASE` or `--want os=RELEASE`"
         raise UsageError(f"`--to` takes a support level, full or limited, and not `{options.to}`", hint=hint)
-    terminal.require_choice(options.to, _LEVELS, "target level")
-    terminal.require_choice(options.format, FORMATS, "format")
+    require_choice(options.to, _LEVELS, "target level")
+    require_choice(options.format, FORMATS, "format")
     outputs = [terminal.parse_output(target, _FORMAT_BY_SUFFIX) for target in options.output]
     described_plan = read_requested_plan(options.paths, question)
     reading = described_plan.reading if described_plan else read_system(options.paths, question)

@@ -18,7 +18,8 @@ from supportable.case.log.causes import attribution_of
 from supportable.case.log.command_types import EntryDetails
 from supportable.case.log.state import reproduction_of
 from supportable.cli.case import shared
-from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, require_choice, set_progress, today
+from supportable.cli.terminal import MET, UNDECIDED, Command, print_note, print_report, set_progress, today
+from supportable.errors import require_choice
 from supportable.policy.engine.clauses import PARTIES
 from supportable.trials.decision import UNDECIDED as NOT_DECIDED
 from supportable.trials.decision import plan_trials

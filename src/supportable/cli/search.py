@@ -6,7 +6,8 @@ import argparse
 import os
 
 from supportable.cli.question import policy_query_arguments, read_policy_query
-from supportable.cli.terminal import MET, NOTHING, colour, print_report, require_choice, width
+from supportable.cli.terminal import MET, NOTHING, colour, print_report, width
+from supportable.errors import require_choice
 
 FORMATS = ("text", "json")
 SCHEMA = "supportable/search/1"

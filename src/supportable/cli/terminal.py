@@ -21,7 +21,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, NoReturn
 
 from supportable.cli.help_layout import ADVANCED, is_advanced_option, overview
-from supportable.errors import UsageError, nearest, unknown_word
+from supportable.errors import UsageError, nearest, require_choice
 from supportable.files.settings import COLOR_MODES, Settings, read_settings
 
 if TYPE_CHECKING:
@@ -221,12 +221,6 @@ def parse_date(text: str) -> str:
         from supportable.facts.written_dates import read_date_argument
 
         return read_date_argument(text)
-
-
-def require_choice(text: str, known: Sequence[str], what: str) -> None:
-    """Raise `UsageError`, suggesting the closest choice, unless `text` is in `known`."""
-    if text not in known:
-        raise unknown_word(text, known, what)
 
 
 def outputs_argument(parser: argparse.ArgumentParser, about: str) -> None:

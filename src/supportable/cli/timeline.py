@@ -9,8 +9,8 @@ import argparse
 
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system
 from supportable.cli.question import policy_query_arguments, read_policy_query
-from supportable.cli.terminal import MET, NOTHING, outputs_argument, parse_date, parse_output, print_report, require_choice, width
-from supportable.errors import UsageError
+from supportable.cli.terminal import MET, NOTHING, outputs_argument, parse_date, parse_output, print_report, width
+from supportable.errors import UsageError, require_choice
 
 _FORMAT_BY_SUFFIX = {".txt": "text", ".json": "json", ".html": "html", ".ics": "ics"}
 

@@ -10,8 +10,9 @@ import sys
 from pathlib import Path
 
 from supportable.cli.question import policy_query_arguments, read_policy_query
-from supportable.cli.terminal import MET, Command, print_report, require_choice, write_draft
+from supportable.cli.terminal import MET, Command, print_report, write_draft
 from supportable.cli.why_not import LEVELS
+from supportable.errors import require_choice
 
 
 def commands() -> dict[str, Command]:

@@ -9,7 +9,8 @@ import argparse
 
 from supportable.cli.given_system import spell_arguments
 from supportable.cli.question import read_policy_query
-from supportable.cli.terminal import MET, NOTHING, print_report, require_choice, width
+from supportable.cli.terminal import MET, NOTHING, print_report, width
+from supportable.errors import require_choice
 
 LEVELS = ("full", "limited")
 

@@ -10,7 +10,8 @@ import re
 from collections.abc import Sequence
 
 _PLAIN_KEY = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]*")
-_YAML_WORDS = {"true", "false", "yes", "no", "on", "off", "null", "none", "y", "n"}
+YAML_WORDS = {"true", "false", "yes", "no", "on", "off", "null", "none", "y", "n"}
+"""Words that are quoted, because YAML 1.1 or a deployment file would read them as a boolean or as no value."""
 
 
 def keys_text(names: Sequence[str]) -> str:
@@ -20,7 +21,7 @@ def keys_text(names: Sequence[str]) -> str:
 
 def key_text(text: str) -> str:
     """Return a name, in quotes only where YAML needs them."""
-    return text if _PLAIN_KEY.fullmatch(text) and text.lower() not in _YAML_WORDS else quoted(text)
+    return text if _PLAIN_KEY.fullmatch(text) and text.lower() not in YAML_WORDS else quoted(text)
 
 
 def quoted(text: str) -> str:

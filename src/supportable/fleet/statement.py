@@ -22,8 +22,8 @@ from supportable.answer.output.stack_words import KEEP_UPDATING, describe_row_br
 from supportable.answer.problem import Problem
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.status import NOT_SUPPORTED
-from supportable.formatting.html import sentence
 from supportable.formatting.numbers import many, number
+from supportable.formatting.words import capitalised
 from supportable.report.system_rows import write_headline
 
 YEAR_DAYS = 365
@@ -165,7 +165,7 @@ def list_entries(answer: Answer) -> list[StatementEntry]:
         # A minor release ends every few months. That is routine until it is near.
         is_routine = end.kind is EndKind.STREAM and not is_soon(end.day, answer.as_of, end.soon_days)
         if section is not Section.LATER and not is_routine:
-            entries.append(StatementEntry(section, end.product, end.day, f"{sentence(end.text)}.", end.address))
+            entries.append(StatementEntry(section, end.product, end.day, f"{capitalised(end.text)}.", end.address))
     return entries or [StatementEntry(Section.UNDATED, "", note="No product is known.")]
 
 
@@ -218,4 +218,4 @@ def _describe_undated(row: StackRow, answer: Answer) -> str:
 
 
 def _describe_status(row: StackRow, answer: Answer) -> str:
-    return f"{sentence(describe_row_briefly(row, answer).status)}."
+    return f"{capitalised(describe_row_briefly(row, answer).status)}."

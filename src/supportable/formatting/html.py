@@ -13,7 +13,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from supportable.formatting.words import counted, day_in_words, printable, split_code
+from supportable.formatting.words import capitalised, counted, day_in_words, printable, split_code
 
 if TYPE_CHECKING:
     from jinja2 import BytecodeCache
@@ -33,7 +33,7 @@ def render_html_page(template: str, filters: Mapping[str, Callable[..., Any]] | 
         finalize=escape_controls,
         bytecode_cache=_template_cache(),
     )
-    environment.filters |= {"pieces": split_code, "csp_hash": csp_hash, "sentence": sentence, "counted": counted, **(filters or {})}
+    environment.filters |= {"pieces": split_code, "csp_hash": csp_hash, "sentence": capitalised, "counted": counted, **(filters or {})}
     environment.globals |= {"program_version": program_version, "day_in_words": day_in_words}
     return environment.get_template(template).render(**values)
 
@@ -78,12 +78,3 @@ def escape_controls(value: object) -> object:
 def csp_hash(style: str) -> str:
     """Return the source expression that allows exactly this style sheet."""
     return "sha256-" + base64.b64encode(hashlib.sha256(style.encode()).digest()).decode()
-
-
-def sentence(text: str) -> str:
-    """Capitalise the first letter of `text`.
-
-    >>> sentence("undecided")
-    'Undecided'
-    """
-    return text[:1].upper() + text[1:]

@@ -14,10 +14,10 @@ from collections.abc import Iterable, Iterator
 from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.problems.failures import describe_failure
 from supportable.evidence.names import issuer_name
-from supportable.evidence.output.formatting import describe_fact_ref, format_fact, how_to_collect
+from supportable.evidence.output.formatting import describe_fact_ref, format_fact
 from supportable.facts.attestations import AttestationAge, attestation_ages
 from supportable.facts.fact import FactUsed, Known, Source, Unknown
-from supportable.facts.fields import LISTINGS
+from supportable.facts.fields import LISTINGS, collect_hint
 from supportable.facts.truth import Truth
 from supportable.formatting.words import counted, day_in_words, days_in_words, joined, printable, shortened
 from supportable.report import content_parts
@@ -384,5 +384,5 @@ def list_gaps(reads: Iterable[FactUsed]) -> tuple[content_parts.MissingFact, ...
     gaps = []
     for field, names in items.items():
         distinct_reasons = tuple(dict.fromkeys(reasons[field]))
-        gaps.append(content_parts.MissingFact(describe_fact_ref(field, None), tuple(names), how_to_collect(field), distinct_reasons))
+        gaps.append(content_parts.MissingFact(describe_fact_ref(field, None), tuple(names), collect_hint(field), distinct_reasons))
     return tuple(gaps)

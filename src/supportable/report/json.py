@@ -11,10 +11,9 @@ from typing import Any
 
 from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.output.json import answer_to_json
-from supportable.evidence.output.formatting import how_to_collect
 from supportable.facts.attestations import attestation_ages
 from supportable.facts.fact import FactUsed, Known
-from supportable.facts.fields import LISTINGS
+from supportable.facts.fields import LISTINGS, collect_hint
 from supportable.policy.engine.condition_words import condition_lines
 from supportable.policy.engine.documents import Document
 from supportable.verdict.deciding import DecidingFacts
@@ -102,7 +101,7 @@ def verdict_of(verdict: Verdict, *, search: bool = True) -> dict[str, Any]:
         "by_waiver": verdict.without_waivers is not None,
         "without_waivers": without_waivers,
         "deciding": list(dict.fromkeys(field for field, _ in deciding.fact_refs)),
-        "deciding_facts": [{"field": field, "item": item, "collect": how_to_collect(field)} for field, item in deciding.fact_refs],
+        "deciding_facts": [{"field": field, "item": item, "collect": collect_hint(field)} for field, item in deciding.fact_refs],
         "deciding_is_smallest": deciding.smallest,
         "decidable": deciding.decides,
         "left_open": list(deciding.left_open),
@@ -153,7 +152,7 @@ def finding_of(finding: Finding) -> dict[str, Any]:
         values |= _table_rows_of(finding)
     values["facts"] = [_fact_of(read) for read in finding.facts]
     values["missing"] = [
-        {**_place_of(read), "reason": getattr(read.fact, "reason", ""), "collect": how_to_collect(read.field)} for read in finding.missing
+        {**_place_of(read), "reason": getattr(read.fact, "reason", ""), "collect": collect_hint(read.field)} for read in finding.missing
     ]
     values["confidence"] = clause.confidence
     values["citation"] = {"document": clause.citation.document, "section": clause.citation.section, "words": clause.citation.words}

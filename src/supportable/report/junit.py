@@ -21,9 +21,10 @@ from supportable.answer.gate import GateResult
 from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.output.stack_words import describe_stack
 from supportable.errors import SupportableError
-from supportable.evidence.output.formatting import format_fact, how_to_collect
+from supportable.evidence.output.formatting import format_fact
 from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import Source
+from supportable.facts.fields import collect_hint
 from supportable.formatting.words import printable
 from supportable.report.alerts import (
     NO_FACTS_TEXT,
@@ -250,7 +251,7 @@ def _explain_finding(finding: Finding) -> list[str]:
         lines += [f"  {source}" for source in read.fact.sources]
     for read in finding.missing:
         lines.append(f"missing: {name_fact(read)}")
-        lines.append(f"  to find out: {how_to_collect(read.field)}")
+        lines.append(f"  to find out: {collect_hint(read.field)}")
     return lines
 
 

@@ -18,9 +18,8 @@ from supportable.answer.output.notes import describe_undated
 from supportable.answer.problem import Problem
 from supportable.answer.status import OPEN, SUPPORTED
 from supportable.facts.field_names import OS_RELEASE
-from supportable.formatting.html import sentence
 from supportable.formatting.status import LABELS
-from supportable.formatting.words import day_in_words, joined
+from supportable.formatting.words import capitalised, day_in_words, joined
 from supportable.policy.tables.procedures import host_fields
 
 
@@ -130,7 +129,7 @@ def _remark_on_software(answer: Answer, doubt: str) -> tuple[str, ...]:
     if not remark:
         return ()
     if doubt.endswith("?"):
-        return (sentence(remark),)  # After a question, the remark starts a new sentence.
+        return (capitalised(remark),)  # After a question, the remark starts a new sentence.
     return (remark,)
 
 

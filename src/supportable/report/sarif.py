@@ -26,7 +26,8 @@ from supportable.answer.gate import GateResult
 from supportable.answer.judgement import Judgement, list_unchecked_sources
 from supportable.answer.output.json import stack_to_json
 from supportable.errors import SupportableError
-from supportable.evidence.output.formatting import format_fact, how_to_collect
+from supportable.evidence.output.formatting import format_fact
+from supportable.facts.fields import collect_hint
 from supportable.formatting.words import printable
 from supportable.policy.engine.clauses import Clause, Level, Pack
 from supportable.report.alerts import (
@@ -315,7 +316,7 @@ def _describe_finding(finding: Finding) -> str:
     sentences += [f"{row[0].upper()}{row[1:]}." for row in rows]
     facts = [f"{name_fact(read)} = {format_fact(read.fact)}" for read in finding.facts]
     missing = [name_fact(read) for read in finding.missing]
-    hints = list(dict.fromkeys(how_to_collect(read.field) for read in finding.missing))
+    hints = list(dict.fromkeys(collect_hint(read.field) for read in finding.missing))
     for title, entries in (("Facts", facts), ("Missing", missing), ("How to get it", hints)):
         if entries:
             sentences.append(f"{title}: {'; '.join(entries)}.")

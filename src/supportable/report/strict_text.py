@@ -12,8 +12,7 @@ from collections.abc import Collection, Iterator
 from supportable.answer.output.rule_text import Paint
 from supportable.answer.output.stack_text import COLOURS
 from supportable.evidence.output.formatting import summarise_files_read
-from supportable.formatting.html import sentence
-from supportable.formatting.words import and_more, counted, wrap_lines
+from supportable.formatting.words import and_more, capitalised, counted, wrap_lines
 from supportable.report.content import SCOPE_FACTS_MAX
 from supportable.report.content_parts import ClauseReason, DetailedReport, FactLine, IssuerReport, MissingFact, WaiverEntry
 
@@ -184,7 +183,7 @@ def _write_unchecked(vendor: IssuerReport, width: int) -> Iterator[str]:
     """Yield the section "Not checked": the facts to find out, then the undecided rules. It is shorter if the rules may not apply at all."""
     facts_max = _DECIDING_MAX if vendor.applies else SCOPE_FACTS_MAX
     if vendor.deciding_sentence:
-        yield from wrap_lines(sentence(vendor.deciding_sentence) + (":" if vendor.deciding else ""), width, 2, 2)
+        yield from wrap_lines(capitalised(vendor.deciding_sentence) + (":" if vendor.deciding else ""), width, 2, 2)
     for gap in vendor.deciding[:facts_max]:
         yield from wrap_lines(f"{gap.name}{_name_items([*gap.items])}", width, 4, 6)
         yield from wrap_lines(f"to find out: {gap.collect}", width, 6, 6)

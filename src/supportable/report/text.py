@@ -14,7 +14,7 @@ from supportable.answer.output.rule_text import painter
 from supportable.answer.output.sections import ListItem
 from supportable.answer.output.servers import servers_of
 from supportable.answer.status import ONE_SYSTEM, VERDICT
-from supportable.formatting.html import sentence
+from supportable.formatting.words import capitalised
 from supportable.report import strict_text
 from supportable.report.content import STRICT_TITLE, build_report
 from supportable.report.record import ReportAppendix, build_appendix
@@ -50,7 +50,7 @@ def _lay_out_facts(record: ReportAppendix, width: int) -> Iterator[str]:
         yield from indent_paragraphs([f"{origin}:"], width)
         for fact in facts:
             items = f" ({fact.of})" if fact.of else ""
-            yield from lay_out_item(ListItem(f"{sentence(fact.label)}: {fact.value}{items}"), width, "  -")
+            yield from lay_out_item(ListItem(f"{capitalised(fact.label)}: {fact.value}{items}"), width, "  -")
 
 
 def _lay_out_sources(record: ReportAppendix, width: int) -> Iterator[str]:

@@ -15,15 +15,13 @@ from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.conditions import Is
-from supportable.facts.deployment import Deployment
+from supportable.facts.deployment import Deployment, Values
 from supportable.facts.fact import Absence, Value
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN
 from supportable.verdict.deciding import candidate_values
 
 TRIES_MAX = 300
 """The maximum number of deployments tried for one group of clauses."""
-
-Values = dict[str, Value | Absence]
 
 
 class WaitingRule(NamedTuple):

@@ -16,12 +16,12 @@ from supportable.evidence.names.written import absent_text
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, TOPOLOGY, VIRTUAL, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
+from supportable.files.yaml_text import YAML_WORDS
 
 WIDTH = 34
 """The column of the questions, where there is room."""
 
 _PLAIN = re.compile(r"[A-Za-z][A-Za-z0-9 ./()-]*[A-Za-z0-9)]|[A-Za-z]")
-_YAML_KEYWORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
 _SHORT_KEYS = {
     WORKLOAD_PRODUCT: "application",
     TOPOLOGY: "topology",
@@ -155,4 +155,4 @@ def write_value(field: str, value: Value | Absence) -> str:
 
 def write_text(text: str) -> str:
     """Return a text, in quotes if YAML might read it as something else."""
-    return text if _PLAIN.fullmatch(text) and text.lower() not in _YAML_KEYWORDS else json.dumps(text, ensure_ascii=False)
+    return text if _PLAIN.fullmatch(text) and text.lower() not in YAML_WORDS else json.dumps(text, ensure_ascii=False)

@@ -18,10 +18,9 @@ from supportable.authoring.coverage.example_systems import Facts
 from supportable.authoring.testing.witnesses import Witness
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS, NOT_SET
+from supportable.files.yaml_text import YAML_WORDS
 
 _NEEDS_NO_QUOTES = re.compile(r"[a-z][a-z0-9-]*")
-_RESERVED_WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
-"""Strings that YAML 1.1 or a deployment file would read as something else."""
 
 
 def deployment_file(facts: Facts, name: str) -> str:
@@ -117,7 +116,7 @@ def _scalar(value: object) -> str:
     if isinstance(value, bool | int):
         return str(value).lower()
     text = str(value)
-    return text if _NEEDS_NO_QUOTES.fullmatch(text) and text not in _RESERVED_WORDS else json.dumps(text)
+    return text if _NEEDS_NO_QUOTES.fullmatch(text) and text not in YAML_WORDS else json.dumps(text)
 
 
 def in_short(facts: Facts) -> str:

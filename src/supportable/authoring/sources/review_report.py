@@ -12,9 +12,9 @@ from collections.abc import Iterator, Sequence
 
 from supportable.authoring.sources.changes import ReviewItem
 from supportable.authoring.sources.review import DocumentReview, Review, ReviewState
-from supportable.formatting.html import render_html_page, sentence
+from supportable.formatting.html import render_html_page
 from supportable.formatting.parts import FILTERS
-from supportable.formatting.words import counted, printable, wrap_lines
+from supportable.formatting.words import capitalised, counted, printable, wrap_lines
 
 SCHEMA = "supportable/review/1"
 _SAVING_HINT = "To compare such a page, save it from a browser as FOLDER/ID.html, and add `--saved FOLDER`."
@@ -63,7 +63,7 @@ def _detail_lines(review: Review, width: int) -> Iterator[str]:
     for result in review.with_state(ReviewState.CHANGED, ReviewState.NO_BASELINE):
         yield from ("", printable(f"{result.state}: {result.document.id} ({result.pack})"), printable(f"  {result.link}"))
         if result.note:
-            yield from wrap_lines(printable(sentence(result.note)), width, 2, 2)
+            yield from wrap_lines(printable(capitalised(result.note)), width, 2, 2)
         if result.state is ReviewState.NO_BASELINE:
             yield from wrap_lines(_FIRST_READING_HINT, width, 2, 2)
         for item in result.items:
@@ -86,7 +86,7 @@ def item_lines(item: ReviewItem, width: int) -> Iterator[str]:
     section = f' under "{item.section}"' if item.section else ""
     rules = f" ({', '.join(item.clauses)})" if item.clauses else ""
     note = f". {item.note}" if item.note else ":"
-    yield from wrap_lines(printable(f"{sentence(item.kind)}{section}{rules}{note}"), width, 2, 4)
+    yield from wrap_lines(printable(f"{capitalised(item.kind)}{section}{rules}{note}"), width, 2, 4)
     for paragraph, line in zip(item.paragraphs, item.lines, strict=True):
         sign = "+ " if any(part.is_new for part in paragraph) else ""
         yield from wrap_lines(printable(sign + line), width, 4, 6)

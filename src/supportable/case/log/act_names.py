@@ -13,8 +13,7 @@ from collections.abc import Iterable, Sequence
 
 from supportable.case.duties.actions import ACT_BY_DEMAND, ACTS, PROVIDER, act_for, act_words, applies_to, refers_to_vendor, word_for
 from supportable.case.duties.rules import Duty
-from supportable.case.log.input_checks import require_one_of
-from supportable.errors import UsageError, unknown_word
+from supportable.errors import UsageError, require_choice, unknown_word
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.policy.engine.clauses import PARTIES
 
@@ -46,7 +45,7 @@ def normalise_name(typed: str, known_names: Sequence[str]) -> str:
 
 def check_act(party: str, act: str, duties: tuple[Duty, ...], component: Component) -> None:
     """Raise `UsageError` unless this party can take this action. Whether the policy allows it now does not matter here."""
-    require_one_of(party, PARTIES, "party")
+    require_choice(party, PARTIES, "party")
     party_acts = acts_of(party, duties, component)
     if act in party_acts:
         return

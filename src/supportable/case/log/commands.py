@@ -17,13 +17,13 @@ from supportable.case.duties.rules import CASE_ENDS, RELATED_ANSWERS, Duty
 from supportable.case.log import command_types
 from supportable.case.log.act_names import act_named, check_act, normalise_name
 from supportable.case.log.events import Event, chain_event, is_time
-from supportable.case.log.input_checks import require_date, require_one_of, require_text
+from supportable.case.log.input_checks import require_date, require_text
 from supportable.case.log.ledger import Environment
 from supportable.case.log.record_details import read_record_details
 from supportable.case.log.state import ledger_of, open_requests
 from supportable.case.log.timeline import entries_of, retracted_events
 from supportable.case.printed_commands import case_command
-from supportable.errors import CaseError, UsageError
+from supportable.errors import CaseError, UsageError, require_choice
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.policy.engine.clauses import PARTIES, VENDORS
 from supportable.redaction.text import redact_values
@@ -66,7 +66,7 @@ def make_opening_event(
     if not str(opening.get("title", "")).strip():
         raise UsageError("a case needs a description of the issue", hint='describe it in one sentence: `--issue "..."`')
     related = str(opening.get("related", "unknown"))
-    require_one_of(related, RELATED_ANSWERS, "answer to whether the issue is related to the provider's product")
+    require_choice(related, RELATED_ANSWERS, "answer to whether the issue is related to the provider's product")
     return chain_event((), case, at, "opened", redact_values({**opening, **_author_and_files(entry_details)}), salt, ERASABLE_FIELDS)
 
 
@@ -97,7 +97,7 @@ def make_event(
     if command.when > at:
         raise CaseError(f"{command.when} is in the future (it is now {at})", hint="record it after it has happened")
     if not isinstance(command, command_types.PerformAct | command_types.RecordReply):
-        require_one_of(command.by, PARTIES, "party")
+        require_choice(command.by, PARTIES, "party")
 
     duties = tuple(duties)
     kind, body = _make_body(log, duties, command, component)
@@ -160,12 +160,12 @@ def _make_body(
         case command_types.RecordTrials():
             return "tried", _trial_body(log, command)
         case command_types.CloseCase():
-            require_one_of(command.end, CASE_ENDS, "way to end a case")
+            require_choice(command.end, CASE_ENDS, "way to end a case")
             if command.end == "withdrawn" and command.by != "customer":
                 raise UsageError("only the customer can withdraw a case", hint=f"a case can end as: {', '.join(CASE_ENDS)}")
             return "closed", {"end": command.end, "by": command.by, "when": command.when, "text": command.text}
         case command_types.MakeRequest():
-            require_one_of(command.party, PARTIES, "party")
+            require_choice(command.party, PARTIES, "party")
             require_text({"text": command.text}, "text", "describe what is requested")
             if command.until:
                 require_date(command.until)
@@ -207,8 +207,8 @@ def _find_open_request(log: Sequence[Event], event: int) -> int:
 
 
 def _reply_body(command: command_types.RecordReply) -> dict[str, Any]:
-    require_one_of(command.party, VENDORS, "vendor")
-    require_one_of(command.answer, VENDOR_REPLIES, "vendor reply")
+    require_choice(command.party, VENDORS, "vendor")
+    require_choice(command.answer, VENDOR_REPLIES, "vendor reply")
     if command.until:
         require_date(command.until)
     return {
@@ -246,8 +246,8 @@ def _check_correction(log: Sequence[Event], number: int) -> None:
 
 def _trial_body(log: Sequence[Event], command: command_types.RecordTrials) -> dict[str, Any]:
     environment = command.environment
-    require_one_of(command.outcome, OUTCOMES, "outcome of a trial")
-    require_one_of(environment.role, ROLES, "role of an environment")
+    require_choice(command.outcome, OUTCOMES, "outcome of a trial")
+    require_choice(environment.role, ROLES, "role of an environment")
     if not 1 <= command.trials <= TRIALS_MAX:
         raise UsageError(f"{command.trials} trials cannot be recorded", hint=f"specify a count from 1 to {TRIALS_MAX:,}")
     _check_environment_unchanged(log, environment)

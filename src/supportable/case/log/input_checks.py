@@ -2,17 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 from supportable.case.log.events import is_time
-from supportable.errors import UsageError, unknown_word
-
-
-def require_one_of(text: str, choices: Sequence[str], what: str) -> None:
-    """Raise `UsageError` with the known words, unless the text is one of them."""
-    if text not in choices:
-        raise unknown_word(text, choices, what)
+from supportable.errors import UsageError
 
 
 def require_text(details: Mapping[str, Any], name: str, hint: str) -> None:

@@ -15,10 +15,10 @@ from supportable.case.duties.grounds import COMMAND_BY_GROUND, GROUNDS, NO_GROUN
 from supportable.case.duties.rules import ATTRIBUTIONS, EFFORT_OUTCOMES, RELATED_ANSWERS
 from supportable.case.log.command_types import RecordEntry
 from supportable.case.log.events import Event
-from supportable.case.log.input_checks import require_date, require_one_of, require_text
+from supportable.case.log.input_checks import require_date, require_text
 from supportable.case.log.state import ledger_of
 from supportable.case.log.timeline import effective_events
-from supportable.errors import CaseError, UsageError
+from supportable.errors import CaseError, UsageError, require_choice
 from supportable.facts.component import Component
 from supportable.policy.engine.clauses import PARTIES
 from supportable.redaction.text import redact
@@ -49,33 +49,33 @@ _DETAILS: dict[str, tuple[str, ...]] = {
 
 def read_record_details(log: Sequence[Event], command: RecordEntry, component: Component) -> dict[str, Any]:
     """Return the fields of a record's event, or raise `UsageError` or `CaseError`. Details that its kind does not have are dropped."""
-    require_one_of(command.what, tuple(_DETAILS), "kind of record")
+    require_choice(command.what, tuple(_DETAILS), "kind of record")
     details = {name: command.details[name] for name in _DETAILS[command.what] if name in command.details}
     if command.what == "effort":
-        require_one_of(str(details.get("outcome", "")), EFFORT_OUTCOMES, "outcome of an effort")
+        require_choice(str(details.get("outcome", "")), EFFORT_OUTCOMES, "outcome of an effort")
         require_text(details, "effort", "describe what was tried")
         details["first"] = _find_first_mention(log, redact(details["effort"]))
     elif command.what == "attribution":
-        require_one_of(str(details.get("attribution", "")), ATTRIBUTIONS, "finding about the cause")
+        require_choice(str(details.get("attribution", "")), ATTRIBUTIONS, "finding about the cause")
     elif command.what == "grounds":
         require_text(details, "grounds", f"specify `{NO_GROUND}`, or some of: {', '.join(GROUNDS)}")
         grounds = _parse_grounds(details["grounds"])
         details = {"grounds": grounds, "demand": _find_demand(log, command.when, component, grounds)}
     elif command.what == "related":
-        require_one_of(str(details.get("related", "")), RELATED_ANSWERS, "answer to whether the issue is related to the provider's product")
+        require_choice(str(details.get("related", "")), RELATED_ANSWERS, "answer to whether the issue is related to the provider's product")
     elif command.what == "reproduction":
-        require_one_of(str(details.get("outcome", "")), REPRODUCTIONS, "outcome of a reproduction without the component")
+        require_choice(str(details.get("outcome", "")), REPRODUCTIONS, "outcome of a reproduction without the component")
     elif command.what == "known-issue":
-        require_one_of(str(details.get("known", "")), ("yes", "no"), "answer to whether it is a known issue")
+        require_choice(str(details.get("known", "")), ("yes", "no"), "answer to whether it is a known issue")
     elif command.what == "deadline":
-        require_one_of(str(details.get("party", "")), PARTIES, "party")
+        require_choice(str(details.get("party", "")), PARTIES, "party")
         require_text(details, "act", "specify the action that is due")
         require_date(str(details.get("until", "")))
     elif command.what == "goal":
         _check_no_trials(log)
         check_goal(TrialThresholds.from_json(details))
     elif command.what == "priority":
-        require_one_of(str(details.get("priority", "")), PRIORITIES, "priority")
+        require_choice(str(details.get("priority", "")), PRIORITIES, "priority")
     else:
         main_field = _DETAILS[command.what][0]
         require_text(details, main_field, "provide the text to record")
@@ -96,7 +96,7 @@ def _check_no_trials(log: Sequence[Event]) -> None:
 def _parse_grounds(text: str) -> list[str]:
     typed = set(text.lower().split())
     for name in sorted(typed):
-        require_one_of(name, (*GROUNDS, NO_GROUND), "ground")
+        require_choice(name, (*GROUNDS, NO_GROUND), "ground")
     if NO_GROUND in typed and len(typed) > 1:
         raise UsageError(f"`{NO_GROUND}` cannot be combined with a ground", hint="specify one or the other")
     return [ground for ground in GROUNDS if ground in typed]

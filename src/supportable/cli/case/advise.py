@@ -27,8 +27,8 @@ from supportable.case.output.json import SCHEMA, case_to_json
 from supportable.cli.case import entries, shared
 from supportable.cli.given_system import is_description
 from supportable.cli.question import read_policy_query
-from supportable.cli.terminal import MET, Command, print_note, print_report, require_choice, width
-from supportable.errors import SupportableError, UsageError, reason_of
+from supportable.cli.terminal import MET, Command, print_note, print_report, width
+from supportable.errors import SupportableError, UsageError, reason_of, require_choice
 from supportable.facts.component import Component
 from supportable.files.installation import shell_word
 from supportable.formatting.words import printable, wrap_lines

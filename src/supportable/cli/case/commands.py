@@ -36,20 +36,8 @@ from supportable.case.summaries import with_present_step, with_store_in_commands
 from supportable.cli.case import advise, entries, letter, shared
 from supportable.cli.given_system import is_description
 from supportable.cli.question import read_policy_query
-from supportable.cli.terminal import (
-    FAILED,
-    MET,
-    NOT_MET,
-    Command,
-    parse_date,
-    print_note,
-    print_report,
-    read_line,
-    require_choice,
-    today,
-    width,
-)
-from supportable.errors import UsageError
+from supportable.cli.terminal import FAILED, MET, NOT_MET, Command, parse_date, print_note, print_report, read_line, today, width
+from supportable.errors import UsageError, require_choice
 from supportable.evidence.read import Reading
 from supportable.facts.component import Component
 from supportable.files.postgresql import without_password

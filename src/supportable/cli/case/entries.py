@@ -48,8 +48,8 @@ from supportable.cli.case.shared import (
     read_case,
     read_case_system,
 )
-from supportable.cli.terminal import MET, Command, print_note, print_report, require_choice, today
-from supportable.errors import UsageError
+from supportable.cli.terminal import MET, Command, print_note, print_report, today
+from supportable.errors import UsageError, require_choice
 from supportable.evidence.read import Reading
 from supportable.evidence.updating import with_reading
 from supportable.policy.engine.clauses import PARTIES, VENDORS

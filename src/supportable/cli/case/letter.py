@@ -21,7 +21,8 @@ from supportable.case.log.proposals import propose_effort
 from supportable.case.output import ticket_fields
 from supportable.case.output.text import trial_hint
 from supportable.cli.case.shared import read_case, remind_of_issue, store_arguments
-from supportable.cli.terminal import MET, NOT_MET, Command, print_note, print_report, require_choice, width
+from supportable.cli.terminal import MET, NOT_MET, Command, print_note, print_report, width
+from supportable.errors import require_choice
 from supportable.files.save import check_output_paths, save_files
 from supportable.formatting.words import printable, wrap_lines
 

@@ -23,8 +23,8 @@ from supportable.case.stores.places import users_store
 from supportable.case.stores.store import CaseStore
 from supportable.cli.given_system import is_description, read_system
 from supportable.cli.question import parse_issuer, policy_query_arguments
-from supportable.cli.terminal import print_note, require_choice, width
-from supportable.errors import UnknownCase, UsageError
+from supportable.cli.terminal import print_note, width
+from supportable.errors import UnknownCase, UsageError, require_choice
 from supportable.evidence.names.cluster_software import find_written_software
 from supportable.evidence.read import Reading
 from supportable.files.cache import cache_folder

@@ -12,8 +12,8 @@ from pathlib import Path
 
 from supportable.cli.fail_on import add_fail_on, refuse_fail_on_with
 from supportable.cli.question import issuers_argument, policy_query_arguments, read_policy_query
-from supportable.cli.terminal import outputs_argument, parse_output, require_choice, settings
-from supportable.errors import SupportableError, UsageError
+from supportable.cli.terminal import outputs_argument, parse_output, settings
+from supportable.errors import SupportableError, UsageError, require_choice
 from supportable.policy.question import PolicyQuery
 from supportable.report import FORMATS
 

@@ -24,8 +24,8 @@ from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_fai
 from supportable.cli.fleet import over_time, shared
 from supportable.cli.given_system import spell_command
 from supportable.cli.question import load_extra_packs, vocabulary_argument
-from supportable.cli.terminal import MET, NOTHING, Command, colour, exit_code, print_note, print_report, require_choice, width, write_draft
-from supportable.errors import UsageError
+from supportable.cli.terminal import MET, NOTHING, Command, colour, exit_code, print_note, print_report, width, write_draft
+from supportable.errors import UsageError, require_choice
 from supportable.files.cache import cache_folder
 from supportable.files.installation import shell_word
 from supportable.fleet import judging

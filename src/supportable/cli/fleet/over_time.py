@@ -17,7 +17,7 @@ from supportable.cli import terminal
 from supportable.cli.fail_on import add_fail_on, note_unknown_passed, refuse_fail_on_with
 from supportable.cli.fleet import shared
 from supportable.cli.question import documents_argument, issuers_argument, load_extra_packs
-from supportable.errors import UsageError
+from supportable.errors import UsageError, require_choice
 from supportable.files.cache import cache_folder
 from supportable.fleet import judging
 from supportable.fleet.answered import NO_LIMIT
@@ -53,7 +53,7 @@ def _plan(options: argparse.Namespace) -> int:
     from supportable.plan.stages.request import Request
     from supportable.policy.engine.clauses import Level
 
-    terminal.require_choice(options.to, ("full", "limited"), "level to plan for")
+    require_choice(options.to, ("full", "limited"), "level to plan for")
     shared.choose_report(options, plan.FORMATS)
     if options.format == "csv" and options.output:
         hint = "use only one of them; `--report FILE` saves the CSV to a file"

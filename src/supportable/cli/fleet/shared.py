@@ -15,7 +15,8 @@ from pathlib import Path
 
 from supportable.cli.progress import draw_bar
 from supportable.cli.question import policy_query_arguments, read_policy_query
-from supportable.cli.terminal import print_report, require_choice, set_progress
+from supportable.cli.terminal import print_report, set_progress
+from supportable.errors import require_choice
 from supportable.files.save import save_text
 from supportable.fleet import judging
 from supportable.fleet.answered import NO_LIMIT, ProgressMessage

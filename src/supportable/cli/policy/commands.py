@@ -16,20 +16,8 @@ from pathlib import Path
 from supportable.authoring.commands import packs as policies
 from supportable.cli.policy import feeds, freshness
 from supportable.cli.question import documents_argument, load_extra_packs
-from supportable.cli.terminal import (
-    FAILED,
-    MET,
-    NOT_MET,
-    UNDECIDED,
-    Command,
-    parse_date,
-    print_report,
-    require_choice,
-    today,
-    width,
-    write_draft,
-)
-from supportable.errors import UsageError
+from supportable.cli.terminal import FAILED, MET, NOT_MET, UNDECIDED, Command, parse_date, print_report, today, width, write_draft
+from supportable.errors import UsageError, require_choice
 from supportable.files.cache import cache_folder
 from supportable.files.save import save_text
 

@@ -10,8 +10,8 @@ import argparse
 import sys
 from pathlib import Path
 
-from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, Command, print_note, print_report, require_choice, set_progress, today, width
-from supportable.errors import UsageError
+from supportable.cli.terminal import MET, NOT_MET, UNDECIDED, Command, print_note, print_report, set_progress, today, width
+from supportable.errors import UsageError, require_choice
 from supportable.files.save import check_output_paths, save_text
 from supportable.formatting.words import counted, printable
 

@@ -26,8 +26,8 @@ from supportable.cli.serve.data import (
     store_arguments,
 )
 from supportable.cli.serve.notify import NOTIFY_TEST
-from supportable.cli.terminal import MET, Command, parse_date, print_note, print_report, require_choice
-from supportable.errors import SupportableError, UsageError
+from supportable.cli.terminal import MET, Command, parse_date, print_note, print_report
+from supportable.errors import SupportableError, UsageError, require_choice
 from supportable.files.installation import install_command, launch_command
 from supportable.formatting.words import counted
 from supportable.serve.access.roles import TOKEN_RIGHTS, UNLIMITED, Requester

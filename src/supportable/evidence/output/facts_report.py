@@ -11,10 +11,10 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from supportable.evidence.exported_values import write_program
-from supportable.evidence.output.formatting import describe_file_read, format_fact, how_to_collect
+from supportable.evidence.output.formatting import describe_file_read, format_fact
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Fact, Known, Unknown, UnreadFile
-from supportable.facts.fields import FIELDS, LISTINGS, topics_in
+from supportable.facts.fields import FIELDS, LISTINGS, collect_hint, topics_in
 from supportable.formatting.words import printable, wrap_lines
 
 
@@ -81,7 +81,7 @@ def _render_unknown_of_listing(deployment: Deployment, listing: str, width: int)
     for name in _list_fields(listing):
         lacking = [item.name for item in members.items if isinstance(item.fact(name), Unknown)]
         if lacking:
-            yield from wrap_lines(f"{name} of {', '.join(map(printable, lacking))}: {how_to_collect(name)}", width, 2, 4)
+            yield from wrap_lines(f"{name} of {', '.join(map(printable, lacking))}: {collect_hint(name)}", width, 2, 4)
         for item in members.items:
             fact = item.fact(name)
             if isinstance(fact, Unknown) and fact.sources:
@@ -124,7 +124,7 @@ def _render_known_facts(facts: Mapping[str, Fact], names: list[str], indent: str
 
 def _render_if_unknown(name: str, fact: Fact, width: int) -> Iterator[str]:
     if isinstance(fact, Unknown):
-        yield from wrap_lines(f"{name}: {how_to_collect(name)}", width, 2, 4)
+        yield from wrap_lines(f"{name}: {collect_hint(name)}", width, 2, 4)
         if fact.sources:
             yield from wrap_lines(printable(fact.reason), width, 4, 4)
 
@@ -153,6 +153,6 @@ def _fact_as_json(name: str, item: str | None, fact: Fact) -> dict[str, Any]:
     fact_json: dict[str, Any] = {"field": name, "item": item, "state": type(fact).__name__.lower()}
     fact_json["value"] = fact.value if isinstance(fact, Known) else None
     if isinstance(fact, Unknown):
-        fact_json |= {"reason": fact.reason, "collect": how_to_collect(name)}
+        fact_json |= {"reason": fact.reason, "collect": collect_hint(name)}
     fact_json["sources"] = [source.as_json() for source in fact.sources]
     return fact_json

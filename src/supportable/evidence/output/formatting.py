@@ -9,7 +9,7 @@
 from __future__ import annotations
 
 from supportable.facts.fact import Fact, Known, Unknown, spell_value
-from supportable.facts.fields import LISTINGS, collect_hint
+from supportable.facts.fields import LISTINGS
 from supportable.formatting.words import and_more, counted, printable
 
 _NAMED_FILES_MAX = 4
@@ -28,11 +28,6 @@ def describe_fact_ref(field: str, item: str | None) -> str:
     if field in LISTINGS:
         return f"the complete list of {field}"
     return field if item is None else f"{field} of {printable(item)}"
-
-
-def how_to_collect(field: str) -> str:
-    """Return the advice on how to find a field's value, such as a command to run."""
-    return collect_hint(field)
 
 
 def summarise_files_read(read: tuple[tuple[str, str], ...], silent: tuple[str, ...] = ()) -> str:

@@ -11,10 +11,10 @@ import json
 from collections.abc import Iterator
 from typing import Any
 
-from supportable.evidence.output.formatting import format_fact, how_to_collect
+from supportable.evidence.output.formatting import format_fact
 from supportable.evidence.output.origins import Origin, Origins
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Known, Observation, Source, Unknown, UnreadFile, spell_value
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, collect_hint
 from supportable.formatting.words import printable, wrap_lines
 from supportable.redaction.text import redact_with_accounts
 
@@ -44,7 +44,7 @@ def render(report: Origins, read: tuple[tuple[str, str], ...], unread: tuple[Unr
     may_lack_items = report.listing is not None and not report.listing.complete
     has_unknown = may_lack_items or any(origin.why_unknown for origin in report.origins)
     if has_unknown:
-        lines += ["", *wrap_lines(f"How to find it: {how_to_collect(report.field)}", width, 0, 2)]
+        lines += ["", *wrap_lines(f"How to find it: {collect_hint(report.field)}", width, 0, 2)]
     if unread and has_unknown:
         lines += ["", f"Files that were not read and may contain it: {len(unread)}"]
         for file in unread[:_UNREAD_MAX]:
@@ -122,7 +122,7 @@ def render_json(report: Origins, read: tuple[tuple[str, str], ...], unread: tupl
         "facts": [_origin_as_json(origin, readers) for origin in report.origins],
         "listing": _listing_as_json(report, readers),
         "stray": [_observation_as_json(observation, readers) for observation in report.stray],
-        "collect": how_to_collect(report.field),
+        "collect": collect_hint(report.field),
         "unread": unread_files,
     }
     return json.dumps(document, indent=2, ensure_ascii=False) + "\n"

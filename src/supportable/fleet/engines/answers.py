@@ -28,8 +28,8 @@ from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.rows.answers import Distribute, RowAnswerer, Rows
 from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX, deployment_with_doubts
 from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_ends
-from supportable.formatting.html import sentence
 from supportable.formatting.numbers import number
+from supportable.formatting.words import capitalised
 from supportable.policy.engine.compile import Compiled
 from supportable.report.system_rows import ROWS_MAX, SystemRow, can_name_all_urgent, make_row
 
@@ -284,7 +284,7 @@ class AnswerCollector:
         for answer, group in self.list_configurations():
             if answer.certainty.is_unknown_only_for_software:
                 programs.update(dict.fromkeys(answer.typed_words.undated_software, group.labels.total()))
-        cause = sentence(describe_undated([name for name, _ in rank_counts(programs)]))
+        cause = capitalised(describe_undated([name for name, _ in rank_counts(programs)]))
         pairs = zip(rows, self.answers(), strict=True)
         return [row._replace(cause=cause) if answer.certainty.is_unknown_only_for_software else row for row, answer in pairs]
 

@@ -23,8 +23,7 @@ from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD
 from supportable.facts.fields import FIELDS
 from supportable.fleet.planning.impact import Change
 from supportable.fleet.planning.tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step
-from supportable.formatting.html import sentence
-from supportable.formatting.words import day_in_words, printable
+from supportable.formatting.words import capitalised, day_in_words, printable
 from supportable.plan.make import Planning
 from supportable.plan.output.offer_words import describe_offer
 from supportable.plan.output.summary import PlanSummary, summary_of
@@ -161,7 +160,7 @@ def with_urgent_work(plan: ConfigurationPlan, answer: Answer | None, until: str)
     if answer.group is not Group.ENDS_SOON or not answer.until or answer.until >= until:
         return plan
     step = make_plain_step("Move to a supported release", "`supportable fleet explain` shows what is known.", impact="not known")
-    task = Task(by=answer.until, why=(f"{sentence(printable(answer.ends or ''))}.",), steps=(step,), hours=0)
+    task = Task(by=answer.until, why=(f"{capitalised(printable(answer.ends or ''))}.",), steps=(step,), hours=0)
     return plan._replace(status=answer.status, tasks=(task,), early_ends=())
 
 

@@ -16,7 +16,6 @@ from supportable.facts.fact import ABSENT, Absence, Unknown, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.facts.field_types import THIRD_PARTY
 from supportable.facts.fields import FIELDS, LISTINGS, sort_field_names
-from supportable.facts.item_names import placeholder_name
 from supportable.facts.scopes import atoms_of
 from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.plan.model.cost_model import CostModel
@@ -120,8 +119,3 @@ class FactCodes:
         if field in self._exact_fields or value is ABSENT:
             return value
         return tuple(int(holds(atom, value)) for atom in self._tests_by_field.get(field, ()))
-
-
-def without_names(deployment: Deployment) -> Deployment:
-    """Name the nodes by position, so that a plan which several deployments share mentions no particular node."""
-    return deployment.with_nodes(node._replace(name=placeholder_name(number)) for number, node in enumerate(deployment.nodes, 1))

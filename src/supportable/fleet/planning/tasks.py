@@ -28,8 +28,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.fleet.answered import HostUpgrade
-from supportable.formatting.html import sentence
-from supportable.formatting.words import day_in_words, printable
+from supportable.formatting.words import capitalised, day_in_words, printable
 from supportable.plan.output.deadline_words import describe_finishing
 from supportable.plan.output.offer_words import name_offers
 from supportable.plan.output.step_summary import StepSummary
@@ -234,7 +233,7 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
         reasons = problems or [step.summary.reason for step in steps if step.summary.reason]
     else:
         when = f" on {day_in_words(phase.ends)}" if phase.ends else ""
-        reasons = [f"{sentence(phase.because)}{when}."]
+        reasons = [f"{capitalised(phase.because)}{when}."]
     lagging_nodes = phase.finishes.behind if phase.finishes else ()
     checks = (_CHECK_HOST,) if _needs_host_check(steps, advice.start) else ()
     hours = sum(_count_hours(step.scheduled, advice) for step in steps)

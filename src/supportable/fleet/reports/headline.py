@@ -29,9 +29,8 @@ from supportable.fleet.answered import (
 from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED
 from supportable.fleet.results import ChangeDate, FleetCheck, FleetForecast
 from supportable.fleet.statement import describe_first_ends
-from supportable.formatting.html import sentence
 from supportable.formatting.numbers import many, number
-from supportable.formatting.words import day_in_words, joined
+from supportable.formatting.words import capitalised, day_in_words, joined
 from supportable.report.system_rows import PARTLY_CHECKED, describe_urgency, list_names, write_headline
 
 _REASONS_SHOWN = 3
@@ -265,7 +264,7 @@ def data_caveats(report: Any) -> Iterator[str]:
         readings = explain_ambiguous_number(first.text)
         reason = f", which is ambiguous ({readings})" if readings else ""
         yield f"{many(report.unknown_cells, 'cell')} not recognised, such as `{first.text}` in `{first.column}`{reason}."
-    yield from (f"{sentence(GROUPING_NOTES[case])}." for case in (UNGROUPED, PARTLY_UNGROUPED) if case in report.grouping)
+    yield from (f"{capitalised(GROUPING_NOTES[case])}." for case in (UNGROUPED, PARTLY_UNGROUPED) if case in report.grouping)
     yield from report.proposal
 
 

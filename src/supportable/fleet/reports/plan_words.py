@@ -24,10 +24,9 @@ from supportable.fleet.planning.impact import Change
 from supportable.fleet.planning.results import OUTCOMES, ChangeReport, FleetPlan
 from supportable.fleet.planning.schedule import Job
 from supportable.fleet.reports import headline
-from supportable.formatting.html import sentence
 from supportable.formatting.levels import target_words
 from supportable.formatting.numbers import many, number
-from supportable.formatting.words import day_in_words, days_in_words, joined, printable
+from supportable.formatting.words import capitalised, day_in_words, days_in_words, joined, printable
 from supportable.plan.model.estimates import describe_hours
 from supportable.plan.output.words import describe_plan_value, fill_in_title, lower_first
 from supportable.plan.search.baseline import PLACEHOLDER_NODES
@@ -206,7 +205,7 @@ def describe_effort(job: Job) -> str:
     """Describe the effort of a job."""
     if job.hosts is not None and not job.hosts.hosts:
         return ""  # The inventory does not say how many hosts there are.
-    return f"{sentence(describe_hours(job.hours))} of work{' in total' if job.deployments > 1 else ''}."
+    return f"{capitalised(describe_hours(job.hours))} of work{' in total' if job.deployments > 1 else ''}."
 
 
 def describe_systems(job: Job) -> str:

@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from textwrap import wrap
 
-from supportable.formatting.html import sentence
 from supportable.formatting.mermaid import COLOURS, mermaid_label
 from supportable.formatting.status import FILLS, shown_status
+from supportable.formatting.words import capitalised
 from supportable.plan.output.summary import summary_of
 from supportable.plan.schedule.planned import Planned
 
@@ -35,7 +35,7 @@ def _lines(planned: Planned) -> Iterator[str]:
             yield f"{previous_id} -->{edge_label} step{step.number}"
             previous_id = f"step{step.number}"
         last = phase.steps[-1]
-        yield f"then{last.number}([{_label([sentence(last.after)])}]):::{FILLS[shown_status(scheduled_phase.after)]}"
+        yield f"then{last.number}([{_label([capitalised(last.after)])}]):::{FILLS[shown_status(scheduled_phase.after)]}"
         yield f"{previous_id} --> then{last.number}"
         previous_id = f"then{last.number}"
     questions = [*summary.ask, *(question.text for question in summary.questions)]

@@ -13,10 +13,10 @@ from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.evidence.output.formatting import format_fact, how_to_collect
+from supportable.evidence.output.formatting import format_fact
 from supportable.facts.fact import Fact, Known, Unknown
 from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
-from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.facts.fields import FIELDS, LISTINGS, collect_hint
 from supportable.formatting.levels import target_words
 from supportable.formatting.words import and_more, counted, day_in_words, printable
 from supportable.plan.model.cost_model import CostModel, Price
@@ -281,7 +281,7 @@ def _describe_step(step: PlanStep, number: int) -> StepLines:
         title=_describe_title(step),
         now=tuple(_describe_current_values(step)) if shows_current_values else (),
         must=_describe_expectation(step),
-        how_to_find=how_to_collect(step.field) if is_question else "",
+        how_to_find=collect_hint(step.field) if is_question else "",
         cost="included in the step above" if step.kind is StepKind.CHOOSE else _describe_price(step.price, step.cost),
         otherwise=otherwise,
         required_by=() if step.kind is StepKind.FIRST else tuple(map(requirement_lines_of, step.unmet_without)),

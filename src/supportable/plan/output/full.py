@@ -4,8 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.formatting.html import sentence
-from supportable.formatting.words import and_more, wrap_lines
+from supportable.formatting.words import and_more, capitalised, wrap_lines
 from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, StepLines, build_details
 from supportable.plan.output.path_words import UNMET_HEADING, RolloutLines, StageLines, describe_rollout
 from supportable.plan.output.summary import summary_of
@@ -47,7 +46,7 @@ def _duties(details: PlanDetails, width: int) -> Iterator[str]:
 
 def _conflict_lines(details: PlanDetails, width: int) -> Iterator[str]:
     if details.core:
-        yield from wrap_lines(sentence(details.core_head), width, 0, 2)
+        yield from wrap_lines(capitalised(details.core_head), width, 0, 2)
     for blocker in details.core:
         yield from _requirement(blocker.requirement, width)
         yield from wrap_list(blocker.facts, width, 4)
@@ -73,7 +72,7 @@ def _step(step: StepLines, width: int) -> Iterator[str]:
 
 def _rollout_lines(path: RolloutLines, width: int) -> Iterator[str]:
     deadlines = [deadline.text for deadline in path.deadlines]
-    yield from wrap_each((sentence(path.answer), *path.notes, path.unknown_facts_note, *deadlines, path.until, *path.start_lines), width)
+    yield from wrap_each((capitalised(path.answer), *path.notes, path.unknown_facts_note, *deadlines, path.until, *path.start_lines), width)
     for stage in path.stages:
         yield ""
         yield from _stage(stage, width)
@@ -98,7 +97,7 @@ def _stage(stage: StageLines, width: int) -> Iterator[str]:
 
 
 def _other_alternatives(details: PlanDetails, width: int) -> Iterator[str]:
-    yield from wrap_lines(sentence(details.others), width, 0, 2)
+    yield from wrap_lines(capitalised(details.others), width, 0, 2)
     for differences in details.alternatives:
         for number, text in enumerate(differences):
             yield from wrap_lines(f"{' ' if number else '-'} {text}", width, 2, 6)

@@ -6,8 +6,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal
 
 from supportable.formatting.calendar import Calendar, CalendarEntry, write_calendar
-from supportable.formatting.html import sentence
-from supportable.formatting.words import printable
+from supportable.formatting.words import capitalised, printable
 from supportable.plan.output.details import requirement_lines_of
 from supportable.plan.output.path_words import describe_rollout
 from supportable.plan.output.step_summary import StepSummary
@@ -76,7 +75,7 @@ def _rollout_events(planned: Planned, summary: PlanSummary) -> Iterator[Calendar
     titles = {step.number: step.title for stage in path.stages for step in stage.steps}
     for deadline in path.deadlines:
         steps_due = [f"step {number}: {title}" for number, title in titles.items() if number <= deadline.step]
-        description = "\n".join([summary.headline, f"{sentence(deadline.text)}.", *map(_cite_clause, deadline.then), *steps_due])
+        description = "\n".join([summary.headline, f"{capitalised(deadline.text)}.", *map(_cite_clause, deadline.then), *steps_due])
         yield _event(planned, deadline.day, "deadline", f"complete step {deadline.step}: {titles[deadline.step]}", [description])
 
 

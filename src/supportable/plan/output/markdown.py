@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
 
-from supportable.formatting.html import sentence
+from supportable.formatting.words import capitalised
 from supportable.plan.output.details import DUTIES_HEADING, PlanDetails, RequirementLines, build_details
 from supportable.plan.output.path_words import UNMET_HEADING, RolloutLines, describe_rollout
 from supportable.plan.output.step_summary import StepSummary
@@ -37,14 +37,14 @@ def render(planned: Planned, *, full: bool = False) -> str:
         "Not read": [f"- {code(file)}: {prose(reason)}" for file, reason in details.unread],
     }
     lines = [f"# {prose(details.name)}", "", f"**{prose(summary.headline)}**", ""]
-    lines += [*stack_table(summary.stack), f"{prose(sentence(details.target))}."]
+    lines += [*stack_table(summary.stack), f"{prose(capitalised(details.target))}."]
     for text in filter(None, (*summary.limits, summary.answer, *(choice.sentence for choice in summary.choices), *summary.urgent)):
         lines += ["", prose(text)]
     for title, section in sections.items():
         if body := list(section):
             lines += ["", f"## {title}", "", *body]
     if full:
-        lines += ["", f"{prose(sentence(details.model))}."]
+        lines += ["", f"{prose(capitalised(details.model))}."]
     return "\n".join(lines) + "\n"
 
 
@@ -60,9 +60,9 @@ def _order(summary: PlanSummary) -> Iterator[str]:
 
 
 def _outcome(details: PlanDetails) -> Iterator[str]:
-    yield f"{prose(sentence(details.answer))}."
+    yield f"{prose(capitalised(details.answer))}."
     if details.unknown_facts_note:
-        yield from ("", f"{prose(sentence(details.unknown_facts_note))}.")
+        yield from ("", f"{prose(capitalised(details.unknown_facts_note))}.")
 
 
 def _phases(summary: PlanSummary) -> Iterator[str]:
@@ -118,7 +118,7 @@ def _rollout(path: RolloutLines, caution: str) -> Iterator[str]:
         yield from (prose(caution), "")
     deadlines = [deadline.text for deadline in path.deadlines]
     remarks = (path.answer, *path.notes, path.unknown_facts_note, "; ".join(path.start_lines), *deadlines, path.until)
-    yield from _bullets(sentence(text) for text in remarks if text)
+    yield from _bullets(capitalised(text) for text in remarks if text)
     for stage in path.stages:
         yield from ("", f"### Stage {stage.number}: {prose(stage.title)}", "")
         yield from _bullets(text for text in (*stage.does, stage.throughout) if text)
@@ -138,7 +138,7 @@ def _rollout(path: RolloutLines, caution: str) -> Iterator[str]:
 
 def _other_alternatives(details: PlanDetails) -> Iterator[str]:
     if details.others:
-        yield f"{prose(sentence(details.others))}."
+        yield f"{prose(capitalised(details.others))}."
     if details.alternatives:
         yield ""
     for differences in details.alternatives:
@@ -149,7 +149,7 @@ def _other_alternatives(details: PlanDetails) -> Iterator[str]:
 def _conflict(details: PlanDetails) -> Iterator[str]:
     if not details.core:
         return
-    yield f"{prose(sentence(details.core_reason))}:"
+    yield f"{prose(capitalised(details.core_reason))}:"
     yield ""
     for blocker in details.core:
         yield f"- {_requirement(blocker.requirement)}"

@@ -11,6 +11,7 @@ from typing import Union
 
 from supportable.facts.fact import ABSENT, Absence, Value, spell_value
 from supportable.facts.fields import FIELDS
+from supportable.files.yaml_text import YAML_WORDS
 
 Formatted = Union[str, "Mapping[str, Formatted]", "Sequence[Formatted]"]
 """A structure to insert into a file. Its scalars are already formatted."""
@@ -18,8 +19,6 @@ Formatted = Union[str, "Mapping[str, Formatted]", "Sequence[Formatted]"]
 _WORD = re.compile(r"[a-z][a-z0-9-]*")
 _PLAIN = re.compile(r"[A-Za-z0-9](?:[A-Za-z0-9._/()+-]|[ ](?=[A-Za-z0-9(]))*")
 """Strings that need no quotes in any style. Anything else is quoted, which is always safe."""
-_RESERVED_WORDS = {"yes", "no", "on", "off", "true", "false", "none", "null", "y", "n"}
-"""Words that are quoted, because without quotes they can mean a boolean or no value."""
 _NUMBER = re.compile(r"-?(?:0|[1-9][0-9]*)(?:\.[0-9]+)?|true|false")
 _NEEDS_DOUBLE_QUOTES = "[\x00-\x1f\x7f-\xa0\u2028\u2029\ufeff\ufffe\uffff]"
 """Characters that need an escape, which single quotes do not have."""
@@ -47,7 +46,7 @@ def format_scalar(value: Value | Absence, style: str = "", plain: bool = False, 
         return "'" + text.replace("'", "''") + "'"
     if not isinstance(value, str):
         return text
-    is_ordinary_word = _WORD.fullmatch(text) and text not in _RESERVED_WORDS
+    is_ordinary_word = _WORD.fullmatch(text) and text not in YAML_WORDS
     if is_ordinary_word or (plain and _PLAIN.fullmatch(text)):
         return text
     return quoted(text)

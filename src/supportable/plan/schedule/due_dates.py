@@ -132,5 +132,5 @@ def _name_ending_update(clause: Clause, pack: Pack, deployment: Deployment) -> s
 
 
 def without_node_names(deployment: Deployment) -> Deployment:
-    """Return the deployment with placeholder node names, which sentences omit."""
+    """Return the deployment with placeholder node names, which sentences omit, so that several deployments can share a plan."""
     return deployment.with_nodes(node._replace(name=placeholder_name(number)) for number, node in enumerate(deployment.nodes, 1))

@@ -12,8 +12,8 @@ from collections.abc import Mapping
 from urllib.parse import quote, urlencode
 
 from supportable.errors import ErrorDetail
-from supportable.formatting.html import sentence
 from supportable.formatting.numbers import many
+from supportable.formatting.words import capitalised
 from supportable.serve.notify.events import IMPORT_FAILED, IMPORT_OVERDUE, Event
 from supportable.serve.notify.scans import announce_once, date_in_words
 from supportable.serve.storage import held, joined
@@ -57,7 +57,7 @@ def record_failures(
     events_by_key = _EventsByKey()
     for fleet, basis in stale.items():
         problem = failures[fleet.source][0]
-        lines = (f"{sentence(problem.message)}.", "Correct the mapping, or upload another export.")
+        lines = (f"{capitalised(problem.message)}.", "Correct the mapping, or upload another export.")
         event = Event(IMPORT_FAILED, "", "", "the export could not be checked", lines, "/mapping", {"reason": "check-failed"})
         events_by_key |= _for_all_recipients(database, fleet.id, basis.facts + basis.mapping, event)
     announce_once(database, _UNCHECKED, events_by_key)

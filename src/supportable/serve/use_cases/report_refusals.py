@@ -7,7 +7,7 @@ and its owner is notified, but not again while the reason stays the same.
 from __future__ import annotations
 
 from supportable.evidence.collectors.token_files import TOKEN_FILE
-from supportable.formatting.html import sentence
+from supportable.formatting.words import capitalised
 from supportable.serve import clock
 from supportable.serve.access import tokens
 from supportable.serve.identifying.identity import ClusterIdentity
@@ -110,7 +110,7 @@ def of_deployment(call: Call, deployment: str) -> list[RefusedReport]:
 def _make_event(call: Call, refused: RefusedReport, hint: str | None) -> events.Event:
     deployment = deployments.store_for(call).follow_join(refused.token.scope.deployment)
     stored = sources.load_deployment(call.database, deployment)
-    advice = [f"{sentence(hint)}."] if hint else []
+    advice = [f"{capitalised(hint)}."] if hint else []
     sender = f"the node {refused.node}" if refused.node else "a node"
     return events.Event(
         kind=events.NODE_REFUSED,

@@ -27,7 +27,7 @@ from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlList, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.model import NOT_CLUSTERED
-from supportable.formatting.html import sentence
+from supportable.formatting.words import capitalised
 from supportable.serve.refusals import Refusal
 from supportable.serve.use_cases.fleets import Fleet
 from supportable.serve.web.inputs import Input
@@ -203,7 +203,7 @@ def _suggested_settings(mapping: Mapping[str, Any], proposal: str) -> Iterator[M
             for name, value in table.items():
                 current = (mapping.get(key) or {}).get(name)
                 if key == "everywhere":  # A fact that holds for the whole fleet.
-                    title, about = _FLEET_WIDE_FIELDS.get(name, (sentence(label(name)), f"Such as {value}."))
+                    title, about = _FLEET_WIDE_FIELDS.get(name, (capitalised(label(name)), f"Such as {value}."))
                     field = Input("", title, default=str(current or ""), help=about)
                     yield MappingField(input=field, part=key, keys=(key, name), written_values={"": None})
                     continue

@@ -13,10 +13,10 @@ from supportable.answer.output.html_parts import ANSWER_NAMES
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.keys import label
 from supportable.facts.dates import is_date
-from supportable.formatting.html import escape_controls, sentence
+from supportable.formatting.html import escape_controls
 from supportable.formatting.parts import FILTERS
 from supportable.formatting.status import LABELS, TONES
-from supportable.formatting.words import counted, day_in_words, source_age_in_words, split_code
+from supportable.formatting.words import capitalised, counted, day_in_words, source_age_in_words, split_code
 from supportable.report.html import UNFOLDED_MAX
 from supportable.serve.clock import age_in_words
 from supportable.serve.use_cases.questions import OUTPUT
@@ -39,7 +39,7 @@ def environment(compiled: BytecodeCache | None = None) -> Environment:
         bytecode_cache=compiled,
     )
     jinja.filters |= FILTERS
-    jinja.filters |= {"pieces": split_code, "sentence": sentence, "counted": counted, "json": json.dumps, "label": label}
+    jinja.filters |= {"pieces": split_code, "sentence": capitalised, "counted": counted, "json": json.dumps, "label": label}
     jinja.filters |= {"day": _day, "issuer": issuer_name, "age": age_in_words, "source_age": source_age_in_words}
     jinja.globals |= {"statuses": LABELS, "tones": TONES, "few": UNFOLDED_MAX, "confidences": CONFIDENCE_WORDS}
     jinja.globals |= {**ANSWER_NAMES, "output_field": OUTPUT}

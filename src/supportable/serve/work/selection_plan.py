@@ -18,13 +18,14 @@ from supportable.evidence.read import Reading
 from supportable.facts.fact import Source
 from supportable.facts.field_names import HYPERVISOR_VERSION, NODE_FIELD_OF, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.fleet.planning.configuration_plans import NOT_SEARCHED, ConfigurationPlan, plan_configuration
-from supportable.fleet.planning.configurations import FactCodes, without_names
+from supportable.fleet.planning.configurations import FactCodes
 from supportable.fleet.planning.make import CONFIGURATIONS_MAX
 from supportable.fleet.planning.schedule import Configuration, Job, list_work
 from supportable.fleet.reports import plan_words
 from supportable.fleet.rows.normal_form import deployment_with_doubts, topics_among
 from supportable.formatting.numbers import many
 from supportable.plan.make import Planning
+from supportable.plan.schedule.due_dates import without_node_names
 from supportable.plan.stages.request import Request
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
@@ -150,7 +151,7 @@ def _plan(member: SelectedSystem, planning: Planning) -> ConfigurationPlan:
     reading = member.reading
     if reading.waivers:
         planning = Planning(_REQUEST, planning.question, waivers=reading.waivers, name=reading.deployment.name, topics=planning.topics)
-    return plan_configuration(planning, without_names(reading.deployment))
+    return plan_configuration(planning, without_node_names(reading.deployment))
 
 
 def _make_job_line(hosts_or_day: str | None, titles: Iterable[str]) -> PageLine:

@@ -18,7 +18,7 @@ from supportable.evidence.read import read_files
 from supportable.evidence.readers.gathered.ansible_facts import READER
 from supportable.evidence.readers.reader import Evidence
 from supportable.facts.derived import is_derived
-from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.fact import spell_value
 from supportable.facts.field_names import OS_RELEASE
 from supportable.files.decoding import decode
 from supportable.fleet.inventory.formats.source import RowSource
@@ -103,12 +103,6 @@ def _row_of(path: Path) -> dict[str, str]:
     release = values.pop(OS_RELEASE, None)
     unknown_systems = [entry.typed for entry in reading.unrecognised if entry.field == OS_RELEASE]
     system = name_of(OS_RELEASE, release) if release is not None else "".join(unknown_systems[:1])
-    cells = {field: _text_of(value) for field, value in values.items()}
+    cells = {field: spell_value(value) for field, value in values.items()}
     host = path.stem if path.suffix.lower() == ".json" else path.name
     return {_HOST: host, _SYSTEM: system, **cells} if system or cells else {}
-
-
-def _text_of(value: Value | Absence) -> str:
-    if value is ABSENT:
-        return "none"
-    return str(value).lower() if isinstance(value, bool) else str(value)
