@@ -20,21 +20,8 @@ from jinja2 import FileSystemBytecodeCache
 
 from supportable.advisor import Advisor
 from supportable.answer.status import VERDICT
+from supportable.browser import views
 from supportable.browser.subject import BoxContent, ChosenFile, subject_of
-from supportable.browser.views import (
-    DEMAND_INPUTS,
-    PLAN_INPUTS,
-    VALUES_BY_VIEW,
-    PageRequest,
-    View,
-    about_the_box,
-    address,
-    change_report,
-    demand_report,
-    form_fields,
-    overview,
-    plan_report,
-)
 from supportable.errors import SupportableError
 from supportable.evidence.plain_values import Answers
 from supportable.serve.storage.knowledge import has_facts
@@ -55,7 +42,7 @@ class SavedFile(StrEnum):
 
 
 _SCREEN_INPUTS = (
-    Input("view", "View", choices=label_choices(list(View)), default=View.ANSWER),
+    Input("view", "View", choices=label_choices(list(views.View)), default=views.View.ANSWER),
     Input("part", "Part of the box"),
     questions.ANSWERS,
     questions.RULE,
@@ -69,8 +56,8 @@ _INPUTS = (
     questions.VALUE,
     questions.OUTPUT,
     PLANNED,
-    *PLAN_INPUTS,
-    *DEMAND_INPUTS,
+    *views.PLAN_INPUTS,
+    *views.DEMAND_INPUTS,
     Input("save", "File", choices=label_choices(list(SavedFile))),
 )
 
@@ -81,7 +68,7 @@ class Session:
     def __init__(self, templates: Path | None = None) -> None:
         self._advisor = Advisor()
         self._templates = environment(FileSystemBytecodeCache(str(templates)) if templates else None)
-        self._templates.globals |= {"address": address, "View": View, "Saved": SavedFile}
+        self._templates.globals |= {"address": views.address, "View": views.View, "Saved": SavedFile}
         self._box_number: int | None = None
         self._subject = BoxContent("")
 
@@ -97,7 +84,7 @@ class Session:
             if inputs.get("part"):
                 subject = subject.part(self._advisor, inputs["part"])
             elif subject.systems:
-                html = self._render(sent={}, refused=None, view=None, **overview(self._advisor, subject))
+                html = self._render(sent={}, refused=None, view=None, **views.overview(self._advisor, subject))
                 return json.dumps({"html": html, "style": ""})
             if inputs.keys() <= {"part"}:
                 # No form was used yet, so open the tab that the text asks for.
@@ -119,14 +106,14 @@ class Session:
             request = self._read_step(subject, inputs)
             if request.given["save"]:
                 return {"file": request.given["save"], "text": _file_text(request)}
-            return self._show(request, inputs, refused=None, values=VALUES_BY_VIEW[View(request.given["view"])](request))
+            return self._show(request, inputs, refused=None, values=views.VALUES_BY_VIEW[views.View(request.given["view"])](request))
         except SupportableError as error:
             request = self._read_step(subject, {field.name: inputs.get(field.name, "") for field in _SCREEN_INPUTS})
             # The answer stays on the screen with its forms. Any other view would fail again, so only its form is shown.
-            values = VALUES_BY_VIEW[View.ANSWER](request) if request.given["view"] == View.ANSWER else {}
+            values = views.VALUES_BY_VIEW[views.View.ANSWER](request) if request.given["view"] == views.View.ANSWER else {}
             return self._show(request, inputs, error, values)
 
-    def _read_step(self, subject: BoxContent, inputs: Mapping[str, str]) -> PageRequest:
+    def _read_step(self, subject: BoxContent, inputs: Mapping[str, str]) -> views.PageRequest:
         """Validate the inputs, and answer for the system, with any answer that the user has just typed or pasted as a command's output."""
         given = check_inputs(inputs, _INPUTS, strict=False)
         advice = subject.advice(self._advisor, questions.answers_of(given), given["rule"])
@@ -136,33 +123,33 @@ class Session:
             typed = questions.typed_answer(given, advice)
         if typed:
             advice = subject.advice(self._advisor, questions.with_later_answers(advice.answers, typed), given["rule"])
-        return PageRequest(self._advisor, subject, advice, given)
+        return views.PageRequest(self._advisor, subject, advice, given)
 
     def _show(
-        self, request: PageRequest, inputs: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]
+        self, request: views.PageRequest, inputs: Mapping[str, str], refused: SupportableError | None, values: dict[str, Any]
     ) -> dict[str, str]:
-        view, advice = View(request.given["view"]), request.advice
+        view, advice = views.View(request.given["view"]), request.advice
         # The other tabs are offered only for a system that got a verdict: the facts of any other text may have been misread.
         is_system = advice.answer.kind == VERDICT and not request.given["rule"] and has_facts(advice.judgement.deployment)
-        shared = {"view": view, "subject": request.subject, "advice": advice, "kept": request.kept, "fields": form_fields(view)}
-        shared |= about_the_box(request)
-        html = self._render(**{**shared, **values}, has_tabs=is_system or view != View.ANSWER, sent=inputs, refused=refused)
+        shared = {"view": view, "subject": request.subject, "advice": advice, "kept": request.kept, "fields": views.form_fields(view)}
+        shared |= views.about_the_box(request)
+        html = self._render(**{**shared, **values}, has_tabs=is_system or view != views.View.ANSWER, sent=inputs, refused=refused)
         return {"html": html, "style": values.get("style", "")}
 
     def _render(self, **values: Any) -> str:
         return self._templates.get_template("browser/result.html.jinja").render(values)
 
 
-def _file_text(request: PageRequest) -> str:
+def _file_text(request: views.PageRequest) -> str:
     match SavedFile(request.given["save"]):
         case SavedFile.REPORT:
             return request.advice.render("html")
         case SavedFile.PLAN:
-            return plan_report(request)["html"]
+            return views.plan_report(request)["html"]
         case SavedFile.CHANGE:
-            return change_report(request)
+            return views.change_report(request)
         case SavedFile.ADVICE:
-            return demand_report(request)
+            return views.demand_report(request)
         case SavedFile.FACTS:
             return request.advice.deployment_file(SavedFile.FACTS)
 

@@ -24,16 +24,8 @@ from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from supportable.errors import WrittenEvidenceError
+from supportable.evidence import reader_calls
 from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX, is_document, is_only_document, lines_of_log, unwrap_text, without_times
-from supportable.evidence.reader_calls import (
-    WHOLE_FILE_READERS,
-    FileResult,
-    find_paragraph_reader,
-    find_reader,
-    move_source,
-    reads_whole_output,
-    run_reader,
-)
 from supportable.evidence.readers import open_reader
 from supportable.evidence.readers.reader import CUT_CHARACTER, Evidence, Reader, ReaderOutput
 from supportable.facts.fact import NameList
@@ -43,7 +35,7 @@ if TYPE_CHECKING:
 
 
 # These formats are never split: hand-written files can quote a command in a comment, and generated documents contain no other output.
-_NEVER_SPLIT = (*WHOLE_FILE_READERS, "powershell-clixml", "exchange-setup-log")
+_NEVER_SPLIT = (*reader_calls.WHOLE_FILE_READERS, "powershell-clixml", "exchange-setup-log")
 _MAY_BE_PROMPT = re.compile(
     # `[root@db1 ~]#`, or `root@db1:~$`
     r"^(?:[ \t]{0,12}(?:\[[^\]\n]{3,400}\] ?[#$%>]|[\w.-]{1,60}(?:@[\w.-]{1,255}:|:[~/])[^\n#$>]{0,120}[#$>]"
@@ -62,7 +54,7 @@ _JOINED_CHARS_MIN = 60
 _SIGNS_OF_JOINED_LINES = ("\\n", " Current DC: ", " Quorum provider: ", " Operating System: ", " VERSION_ID=")
 
 
-def read_file(evidence: Evidence) -> FileResult:
+def read_file(evidence: Evidence) -> reader_calls.FileResult:
     """Pass a file, or each of its parts, to the reader that recognises it. The caller has cleaned it with `unwrap_text`."""
     result = _read_with_retries(evidence)
     if result.reason is None and evidence.text.endswith(CUT_CHARACTER):
@@ -71,7 +63,7 @@ def read_file(evidence: Evidence) -> FileResult:
     return result
 
 
-def _read_with_retries(evidence: Evidence) -> FileResult:
+def _read_with_retries(evidence: Evidence) -> reader_calls.FileResult:
     result = _read_once(evidence)
     if len(evidence.text) > PASTED_CHARS_MAX or not set(result.reader_names).isdisjoint(_NEVER_SPLIT):
         return result
@@ -93,26 +85,26 @@ def _read_with_retries(evidence: Evidence) -> FileResult:
     return _read_later_output(evidence) or result
 
 
-def read_generated(evidence: Evidence, file: str, lines_before: int) -> FileResult:
+def read_generated(evidence: Evidence, file: str, lines_before: int) -> reader_calls.FileResult:
     """Read a file or section that a tool collected, citing `file`. It is never taken for something that the user wrote."""
     try:
         reader_names, records, reason = read_file(evidence)
     except WrittenEvidenceError:
-        return FileResult((), [], None)
-    if not set(reader_names).isdisjoint(WHOLE_FILE_READERS):
-        return FileResult((), [], None)
+        return reader_calls.FileResult((), [], None)
+    if not set(reader_names).isdisjoint(reader_calls.WHOLE_FILE_READERS):
+        return reader_calls.FileResult((), [], None)
     reason = reason and _CITED_LINE.sub(lambda cited: f"line {int(cited[1]) + lines_before}: ", reason)
-    return FileResult(reader_names, [move_source(entry, file, lines_before) for entry in records], reason)
+    return reader_calls.FileResult(reader_names, [reader_calls.move_source(entry, file, lines_before) for entry in records], reason)
 
 
-def read_oversized(beginning: Evidence, reason: str) -> FileResult:
+def read_oversized(beginning: Evidence, reason: str) -> reader_calls.FileResult:
     """Read the start of an oversized file, if its format has its facts there."""
     whole_lines = beginning._replace(text=beginning.text[: beginning.text.rfind("\n") + 1])
-    reader = find_reader(whole_lines) if whole_lines.text else None
+    reader = reader_calls.find_reader(whole_lines) if whole_lines.text else None
     if reader is None or not reader.by_beginning:
-        return FileResult((), [], reason)
-    records, _ = run_reader(reader, whole_lines)
-    return FileResult((reader.name,), records, f"only the beginning, which contains the facts, was read: {reason} in full")
+        return reader_calls.FileResult((), [], reason)
+    records, _ = reader_calls.run_reader(reader, whole_lines)
+    return reader_calls.FileResult((reader.name,), records, f"only the beginning, which contains the facts, was read: {reason} in full")
 
 
 def is_written_by_user(evidence: Evidence) -> bool:
@@ -123,7 +115,7 @@ def is_written_by_user(evidence: Evidence) -> bool:
 # One attempt at a file.
 
 
-def _read_once(evidence: Evidence) -> FileResult:
+def _read_once(evidence: Evidence) -> reader_calls.FileResult:
     if "#==[ " in evidence.head:
         from supportable.evidence.readers.parsing.supportconfig_parts import split_supportconfig
 
@@ -138,35 +130,35 @@ def _read_once(evidence: Evidence) -> FileResult:
     return with_timestamps if len(with_timestamps.records) > len(without_timestamps.records) else without_timestamps
 
 
-def _read_sections(file: str, sections: Sequence[EmbeddedFile]) -> FileResult:
+def _read_sections(file: str, sections: Sequence[EmbeddedFile]) -> reader_calls.FileResult:
     reader_names: list[str] = []
     all_records: list[ReaderOutput] = []
     reasons: list[str] = []
     for section in sections:
         text = Evidence(section.name, section.text)
-        reader = find_reader(text)
+        reader = reader_calls.find_reader(text)
         if reader is None or reader.name in ("deployment-file", "waiver-file"):
             continue
         reader_names.append(reader.name)
-        section_records, reason = run_reader(reader, text)
-        all_records.extend(move_source(entry, file, section.lines_before) for entry in section_records)
+        section_records, reason = reader_calls.run_reader(reader, text)
+        all_records.extend(reader_calls.move_source(entry, file, section.lines_before) for entry in section_records)
         if reason is not None:
             reasons.append(f"{section.shown}: {reason}")
     if not reader_names:
-        return FileResult((), [], "none of its sections has a recognised format")
-    return FileResult(tuple(dict.fromkeys(reader_names)), all_records, "; ".join(reasons) or None)
+        return reader_calls.FileResult((), [], "none of its sections has a recognised format")
+    return reader_calls.FileResult(tuple(dict.fromkeys(reader_names)), all_records, "; ".join(reasons) or None)
 
 
-def _read_text(evidence: Evidence) -> FileResult:
-    reader = find_reader(evidence)
+def _read_text(evidence: Evidence) -> reader_calls.FileResult:
+    reader = reader_calls.find_reader(evidence)
     if _may_be_split(evidence, reader):
-        result = _read_pasted(evidence, is_recognised=reads_whole_output(reader))
+        result = _read_pasted(evidence, is_recognised=reader_calls.reads_whole_output(reader))
         if result is not None:
             return result
     if reader is None:
-        return FileResult((), [], _explain_unknown_format(evidence))
-    records, reason = run_reader(reader, evidence)
-    return FileResult((reader.name,), records, reason)
+        return reader_calls.FileResult((), [], _explain_unknown_format(evidence))
+    records, reason = reader_calls.run_reader(reader, evidence)
+    return reader_calls.FileResult((reader.name,), records, reason)
 
 
 def _may_be_split(evidence: Evidence, reader: Reader | None) -> bool:
@@ -178,7 +170,7 @@ def _may_be_split(evidence: Evidence, reader: Reader | None) -> bool:
     return "\n```" in evidence.head or evidence.text.startswith("```")
 
 
-def _read_pasted(evidence: Evidence, *, is_recognised: bool) -> FileResult | None:
+def _read_pasted(evidence: Evidence, *, is_recognised: bool) -> reader_calls.FileResult | None:
     """Read the separate outputs in a text, or return `None` if it is a single one. It `is_recognised` if a reader would take it whole."""
     from supportable.evidence.pasted.output_starts import output_starts
 
@@ -228,7 +220,7 @@ def _has_other_paragraphs(evidence: Evidence, *, is_recognised: bool) -> bool:
         # `_read_later_output` looks below a log.
         if lines_of_log(evidence.text.lstrip()) or explain_non_evidence(evidence):
             return False
-    return bool(find_spans(evidence, find_paragraph_reader))
+    return bool(find_spans(evidence, reader_calls.find_paragraph_reader))
 
 
 def _is_deep_in_archive(evidence: Evidence) -> bool:
@@ -252,17 +244,17 @@ def _explain_unknown_format(evidence: Evidence) -> str:
 # Further attempts at pasted text.
 
 
-def _is_better(retry: FileResult, first: FileResult) -> bool:
+def _is_better(retry: reader_calls.FileResult, first: reader_calls.FileResult) -> bool:
     """Whether a retry finds more, or as much without a problem. It never counts if one of the `WHOLE_FILE_READERS` took it."""
 
-    def score(result: FileResult) -> tuple[int, bool]:
+    def score(result: reader_calls.FileResult) -> tuple[int, bool]:
         count = sum(len(entry.names) + 1 if type(entry) is NameList else 1 for entry in result.records)
         return count, result.reason is None
 
-    return bool(retry.reader_names) and set(retry.reader_names).isdisjoint(WHOLE_FILE_READERS) and score(retry) > score(first)
+    return bool(retry.reader_names) and set(retry.reader_names).isdisjoint(reader_calls.WHOLE_FILE_READERS) and score(retry) > score(first)
 
 
-def _retry_single_spaced(evidence: Evidence, first: FileResult) -> FileResult:
+def _retry_single_spaced(evidence: Evidence, first: reader_calls.FileResult) -> reader_calls.FileResult:
     """Read double-spaced text again without its empty lines, and return the better result."""
     from supportable.evidence.pasted.typography import single_spaced
 
@@ -280,12 +272,12 @@ def _retry_single_spaced(evidence: Evidence, first: FileResult) -> FileResult:
     records = []
     for entry in retry.records:
         line = entry.source.line
-        records.append(move_source(entry, evidence.name, original(line) - line) if line else entry)
+        records.append(reader_calls.move_source(entry, evidence.name, original(line) - line) if line else entry)
     reason = retry.reason and _CITED_LINE.sub(lambda cited: f"line {original(int(cited[1]))}: ", retry.reason)
-    return FileResult(retry.reader_names, records, reason)
+    return reader_calls.FileResult(retry.reader_names, records, reason)
 
 
-def _read_later_output(evidence: Evidence) -> FileResult | None:
+def _read_later_output(evidence: Evidence) -> reader_calls.FileResult | None:
     """Look for output that follows a log, or that starts beyond the characters that readers inspect."""
     text = evidence.text
     if is_document(text) or "\0" in evidence.head:
@@ -297,12 +289,14 @@ def _read_later_output(evidence: Evidence) -> FileResult | None:
         if skipped_lines == 0:
             continue  # The text was already tried from its first line.
         rest = unwrap_text(Evidence(evidence.name, text.split("\n", skipped_lines)[-1]))
-        reader = find_reader(rest)
-        if reader is None or reader.name in WHOLE_FILE_READERS:
+        reader = reader_calls.find_reader(rest)
+        if reader is None or reader.name in reader_calls.WHOLE_FILE_READERS:
             continue
         # Any other start is an arbitrary line, perhaps in the middle of an output.
         is_end_of_log = skipped_lines == log_lines
-        if is_end_of_log or reads_whole_output(reader):
-            records, reason = run_reader(reader, rest, skipped_lines)
-            return FileResult((reader.name,), [move_source(entry, evidence.name, skipped_lines) for entry in records], reason)
+        if is_end_of_log or reader_calls.reads_whole_output(reader):
+            records, reason = reader_calls.run_reader(reader, rest, skipped_lines)
+            return reader_calls.FileResult(
+                (reader.name,), [reader_calls.move_source(entry, evidence.name, skipped_lines) for entry in records], reason
+            )
     return None

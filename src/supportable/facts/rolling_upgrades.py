@@ -9,28 +9,17 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
+from supportable.facts import field_names
 from supportable.facts.builds import NODE_BUILD
 from supportable.facts.fact import ABSENT, USER_INPUT, Absence, Fact, Known, Source, Value
-from supportable.facts.field_names import (
-    BOTH_LAYERS,
-    CLUSTER_FIELD_OF,
-    IN_PROGRESS,
-    NODE_LEVEL_FIELDS,
-    OS_LAYER,
-    OS_MINOR_RELEASE,
-    OS_RELEASE,
-    OS_SERVICE_PACK,
-    ROLLING_UPGRADE,
-    WORKLOAD_LAYER,
-)
 from supportable.facts.topic_fields import with_reason
 
 FIELDS_OF_LAYER = {
-    OS_LAYER: (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE),
-    WORKLOAD_LAYER: (*NODE_LEVEL_FIELDS.values(), NODE_BUILD),
+    field_names.OS_LAYER: (field_names.OS_RELEASE, field_names.OS_SERVICE_PACK, field_names.OS_MINOR_RELEASE),
+    field_names.WORKLOAD_LAYER: (*field_names.NODE_LEVEL_FIELDS.values(), NODE_BUILD),
 }
 """The fields of a node that an upgrade of each layer changes, the coarsest first."""
-UNSPECIFIC_UPGRADES = (IN_PROGRESS, BOTH_LAYERS)
+UNSPECIFIC_UPGRADES = (field_names.IN_PROGRESS, field_names.BOTH_LAYERS)
 """The values that do not single out a layer."""
 _BY_THE_NODES = "`true` stands for what differs between the nodes"
 """The reason recorded with the value. Stored deployments are matched against it, so it must not change."""
@@ -41,10 +30,10 @@ _Values = Mapping[str, Value | Absence | None]
 def list_stated_layers(value: Value | Absence | None) -> list[str]:
     """Return the layers that a value of the field counts as.
 
-    >>> list_stated_layers(BOTH_LAYERS), list_stated_layers("workload"), list_stated_layers(IN_PROGRESS)
+    >>> list_stated_layers(field_names.BOTH_LAYERS), list_stated_layers("workload"), list_stated_layers(field_names.IN_PROGRESS)
     (['operating-system', 'workload'], ['workload'], [])
     """
-    return [layer for layer in FIELDS_OF_LAYER if value in (layer, BOTH_LAYERS)]
+    return [layer for layer in FIELDS_OF_LAYER if value in (layer, field_names.BOTH_LAYERS)]
 
 
 def list_differing_layers(whole: _Values, nodes: Sequence[_Values]) -> list[str]:
@@ -54,7 +43,7 @@ def list_differing_layers(whole: _Values, nodes: Sequence[_Values]) -> list[str]
 
 def _differ(field: str, whole: _Values, nodes: Sequence[_Values]) -> bool:
     # A node without a release or update has the cluster's. The cluster's version may be shorter than a build, and is not compared.
-    inherited = whole.get(CLUSTER_FIELD_OF[field]) if field in NODE_LEVEL_FIELDS.values() else None
+    inherited = whole.get(field_names.CLUSTER_FIELD_OF[field]) if field in field_names.NODE_LEVEL_FIELDS.values() else None
     values = {inherited if node.get(field) is None else node[field] for node in nodes}
     return len(values - {None, ABSENT}) > 1
 
@@ -63,8 +52,8 @@ def value_for_layers(layers: Iterable[object]) -> str:
     """Return the value for an upgrade of these layers."""
     upgraded: Collection[str] = FIELDS_OF_LAYER.keys() & set(layers)
     if len(upgraded) > 1:
-        return BOTH_LAYERS
-    return next(iter(upgraded), IN_PROGRESS)
+        return field_names.BOTH_LAYERS
+    return next(iter(upgraded), field_names.IN_PROGRESS)
 
 
 def follows_nodes(fact: Fact | None) -> bool:
@@ -78,9 +67,9 @@ def _has_reason(fact: Known) -> bool:
 
 def name_layers(whole: dict[str, Fact], layers: Iterable[object]) -> bool:
     """Give the stated upgrade the value for these layers, in place. Return whether that changed it."""
-    fact, value = whole[ROLLING_UPGRADE], value_for_layers(layers)
+    fact, value = whole[field_names.ROLLING_UPGRADE], value_for_layers(layers)
     if not isinstance(fact, Known) or fact.value == value:
         return False
     sources = fact.sources if _has_reason(fact) else with_reason(fact.sources or (Source(USER_INPUT),), _BY_THE_NODES)
-    whole[ROLLING_UPGRADE] = Known(value, sources)
+    whole[field_names.ROLLING_UPGRADE] = Known(value, sources)
     return True

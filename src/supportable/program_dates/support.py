@@ -18,20 +18,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
-from supportable.program_dates.records import (
-    ENDED_WITHOUT_DATE,
-    ENDS_WITH_OS,
-    UNPROMISED,
-    Cycle,
-    Origin,
-    OwnFile,
-    ProductCycles,
-    ProgramMatch,
-    ProgramProduct,
-    begins_with,
-    numbers_of,
-    overlaps,
-)
+from supportable.program_dates import records
 from supportable.program_dates.table import ProgramTable
 
 _WITHOUT_PACKAGES = "windows"
@@ -66,7 +53,7 @@ class EndOfSupport(NamedTuple):
     """The last day of paid support, unless that has passed too."""
     system: str = ""
     """The release of the distribution, if the date is that of its package."""
-    own_file: OwnFile | None = None
+    own_file: records.OwnFile | None = None
 
     def is_over(self, day: str) -> bool:
         """Return whether it has passed on a day."""
@@ -89,7 +76,7 @@ class ProgramSupport(NamedTuple):
 
 
 @lru_cache(maxsize=4096)  # Many machines of a fleet have the same release on the same system.
-def find_support(table: ProgramTable, match: ProgramMatch, system: str, day: str, *, is_installed: bool = False) -> ProgramSupport:
+def find_support(table: ProgramTable, match: records.ProgramMatch, system: str, day: str, *, is_installed: bool = False) -> ProgramSupport:
     """Return the standing of a program on an operating system, such as `rhel-9`, which is empty if it is not known."""
     product = match.product
     vendor_support = _find_vendors_support(table, match, day)
@@ -103,7 +90,7 @@ def find_support(table: ProgramTable, match: ProgramMatch, system: str, day: str
 
     distro_support = find_distro_support(table, match, system, day)
     # Only a distribution calls its build of Java plainly "OpenJDK".
-    is_distributions = match.origin is Origin.DISTRIBUTION or is_installed or bool(product.builds and distro_support)
+    is_distributions = match.origin is records.Origin.DISTRIBUTION or is_installed or bool(product.builds and distro_support)
     if not is_distributions:
         return _combine(vendor_support, distro_support)
     if distro_support:
@@ -113,26 +100,26 @@ def find_support(table: ProgramTable, match: ProgramMatch, system: str, day: str
     return ProgramSupport(Standing.UNDATED, vendor_support.release)
 
 
-def may_be_distro_package(match: ProgramMatch, system: str) -> bool:
+def may_be_distro_package(match: records.ProgramMatch, system: str) -> bool:
     """Return whether a program can be a distribution's package at all."""
-    return bool(match.product.packages) and match.origin is not Origin.VENDOR and not system.startswith(_WITHOUT_PACKAGES)
+    return bool(match.product.packages) and match.origin is not records.Origin.VENDOR and not system.startswith(_WITHOUT_PACKAGES)
 
 
-def is_unshipped(table: ProgramTable, match: ProgramMatch, system: str) -> bool:
+def is_unshipped(table: ProgramTable, match: records.ProgramMatch, system: str) -> bool:
     """Return whether a distribution is known not to ship this release."""
     distribution = table.distributions.get(system)
     if distribution is None or match.product.id not in distribution.ships:
         return False
-    return not any(overlaps(match.numbers, numbers_of(cycle.name)) for cycle in distribution.ships[match.product.id])
+    return not any(records.overlaps(match.numbers, records.numbers_of(cycle.name)) for cycle in distribution.ships[match.product.id])
 
 
-def find_distro_support(table: ProgramTable, match: ProgramMatch, system: str, day: str) -> ProgramSupport | None:
+def find_distro_support(table: ProgramTable, match: records.ProgramMatch, system: str, day: str) -> ProgramSupport | None:
     """Return the standing of the distribution's own package of this release, if we have a date for it."""
     distribution = table.distributions.get(system)
     if distribution is None or not match.version:
         return None
-    promised_cycles = [cycle for cycle in distribution.ships.get(match.product.id, ()) if cycle.end != UNPROMISED]
-    dates = ProductCycles(tuple(promised_cycles), distribution.source, distribution.as_of)
+    promised_cycles = [cycle for cycle in distribution.ships.get(match.product.id, ()) if cycle.end != records.UNPROMISED]
+    dates = records.ProductCycles(tuple(promised_cycles), distribution.source, distribution.as_of)
     support = _judge_cycles(match, _find_cycles(match, promised_cycles, day), dates, distribution.maintainer, day)
     return support._replace(end=support.end._replace(system=system)) if support.end else None
 
@@ -150,7 +137,7 @@ def _combine(vendor_support: ProgramSupport, distro_support: ProgramSupport | No
     return distro_support._replace(standing=Standing.WHOSE_PACKAGE, other_end=vendor_support.end)
 
 
-def _find_vendors_support(table: ProgramTable, match: ProgramMatch, day: str) -> ProgramSupport:
+def _find_vendors_support(table: ProgramTable, match: records.ProgramMatch, day: str) -> ProgramSupport:
     life_cycle = table.life_cycles.get(match.product.id)
     if not match.version:
         return ProgramSupport(Standing.WHICH_VERSION, match.name)
@@ -164,7 +151,7 @@ def _find_vendors_support(table: ProgramTable, match: ProgramMatch, day: str) ->
     return support
 
 
-def _compare_builds(table: ProgramTable, match: ProgramMatch, day: str) -> ProgramSupport:
+def _compare_builds(table: ProgramTable, match: records.ProgramMatch, day: str) -> ProgramSupport:
     """Return the standing on which all builds of a release agree: Java 7 has ended, whoever built it."""
     supports = [_find_vendors_support(table, match._replace(product=table.products[build]), day) for build in match.product.builds]
     ends = sorted((support.end for support in supports if support.end), key=lambda end: _comparable_day(end.day))
@@ -178,7 +165,7 @@ def _compare_builds(table: ProgramTable, match: ProgramMatch, day: str) -> Progr
     return ProgramSupport(Standing.SUPPORTED, release, ends[0])
 
 
-def _find_cycles(match: ProgramMatch, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
+def _find_cycles(match: records.ProgramMatch, cycles: Sequence[records.Cycle], day: str) -> list[records.Cycle]:
     """Return the cycles that a name may stand for. A label in the name chooses among those of its version."""
     candidates = _find_by_numbers(match, cycles, day)
     labelled_cycles = [cycle for cycle in candidates if match.label in cycle.labels]
@@ -187,22 +174,22 @@ def _find_cycles(match: ProgramMatch, cycles: Sequence[Cycle], day: str) -> list
     return labelled_cycles or exact_cycles or candidates
 
 
-def _find_by_numbers(match: ProgramMatch, cycles: Sequence[Cycle], day: str) -> list[Cycle]:
+def _find_by_numbers(match: records.ProgramMatch, cycles: Sequence[records.Cycle], day: str) -> list[records.Cycle]:
     """Return the longest cycles that have the version, or else all that the version covers: PHP 7 covers 7.0 to 7.4."""
     numbers = {cycle: match.product.read_numbers(cycle.name) for cycle in cycles}
-    covered = [cycle for cycle in cycles if begins_with(numbers[cycle], match.numbers)]
-    longest = max((start for start in numbers.values() if begins_with(match.numbers, start)), key=len, default=None)
+    covered = [cycle for cycle in cycles if records.begins_with(numbers[cycle], match.numbers)]
+    longest = max((start for start in numbers.values() if records.begins_with(match.numbers, start)), key=len, default=None)
     if longest is None:
         return covered
     fitting = [cycle for cycle in cycles if numbers[cycle] == longest]
     # A catch-all row, such as Jenkins's `2`, does not keep 2.100 in support after 2.346 has ended.
-    later = [cycle for cycle in cycles if begins_with(numbers[cycle], longest) and numbers[cycle] > match.numbers]
+    later = [cycle for cycle in cycles if records.begins_with(numbers[cycle], longest) and numbers[cycle] > match.numbers]
     if any(_last_day_of(cycle) < day for cycle in later) and any(_last_day_of(cycle) >= day for cycle in fitting):
         return covered
     return fitting
 
 
-def _find_older_cycle(match: ProgramMatch, life_cycle: ProductCycles) -> list[Cycle]:
+def _find_older_cycle(match: records.ProgramMatch, life_cycle: records.ProductCycles) -> list[records.Cycle]:
     """Return a cycle without a day for a version that is older than all listed ones, if the oldest of them is over."""
     oldest = min(life_cycle.cycles, key=lambda cycle: match.product.read_numbers(cycle.name), default=None)
     if oldest is None or _comparable_day(oldest.end) >= life_cycle.as_of:
@@ -210,17 +197,19 @@ def _find_older_cycle(match: ProgramMatch, life_cycle: ProductCycles) -> list[Cy
     numbers = match.product.read_numbers(oldest.name)
     if match.numbers > numbers:
         return []
-    return [Cycle(".".join(map(str, match.numbers[: len(numbers)])), ENDED_WITHOUT_DATE)]
+    return [records.Cycle(".".join(map(str, match.numbers[: len(numbers)])), records.ENDED_WITHOUT_DATE)]
 
 
-def _may_be_later(match: ProgramMatch, life_cycle: ProductCycles) -> bool:
+def _may_be_later(match: records.ProgramMatch, life_cycle: records.ProductCycles) -> bool:
     """Return whether a version covers the newest cycle, and so may be one that came out after the data: GitLab 19."""
     last = max(life_cycle.cycles, key=lambda cycle: match.product.read_numbers(cycle.name))
     newest = match.product.read_numbers(last.name)
-    return len(match.numbers) < len(newest) and begins_with(newest, match.numbers) and not last.is_from_table
+    return len(match.numbers) < len(newest) and records.begins_with(newest, match.numbers) and not last.is_from_table
 
 
-def _judge_cycles(match: ProgramMatch, cycles: Sequence[Cycle], dates: ProductCycles, maintainer: str, day: str) -> ProgramSupport:
+def _judge_cycles(
+    match: records.ProgramMatch, cycles: Sequence[records.Cycle], dates: records.ProductCycles, maintainer: str, day: str
+) -> ProgramSupport:
     """Return the standing on which the cycles agree, with the last of their ends if all are over, and otherwise with the first."""
     if not cycles:
         return ProgramSupport(Standing.UNDATED, match.name)
@@ -237,14 +226,14 @@ def _judge_cycles(match: ProgramMatch, cycles: Sequence[Cycle], dates: ProductCy
     return ProgramSupport(Standing.ENDED if has_ended else Standing.SUPPORTED, release, end, target=target)
 
 
-def _list_choices(cycles: Sequence[Cycle]) -> tuple[str, ...]:
+def _list_choices(cycles: Sequence[records.Cycle]) -> tuple[str, ...]:
     """Return a name for each of several cycles with the same numbers."""
     if len({cycle.name for cycle in cycles}) > 1:
         return ()
     return tuple(cycle.labels[0] for cycle in cycles if cycle.labels)
 
 
-def _choose_target(product: ProgramProduct, current: Cycle, cycles: Sequence[Cycle], day: str) -> str:
+def _choose_target(product: records.ProgramProduct, current: records.Cycle, cycles: Sequence[records.Cycle], day: str) -> str:
     """Return the later release that lasts longest, a long-term one if there is any; empty if none outlasts the day and the current one."""
     later = [cycle for cycle in cycles if product.read_numbers(cycle.name) > product.read_numbers(current.name)]
     lasting = [cycle for cycle in later if _last_day_of(cycle) > max(day, _last_day_of(current))]
@@ -254,9 +243,9 @@ def _choose_target(product: ProgramProduct, current: Cycle, cycles: Sequence[Cyc
     return f"{product.title} {best.label or best.name}"
 
 
-def _last_day_of(cycle: Cycle) -> str:
+def _last_day_of(cycle: records.Cycle) -> str:
     return _comparable_day(cycle.end)
 
 
 def _comparable_day(end: str) -> str:
-    return _NEVER if end in ("", ENDS_WITH_OS) else end
+    return _NEVER if end in ("", records.ENDS_WITH_OS) else end

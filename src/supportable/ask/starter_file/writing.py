@@ -24,19 +24,7 @@ from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.ask.follow_up.choices import choices_for
 from supportable.ask.follow_up.next_question import list_open_fields
 from supportable.ask.follow_up.trap_choices import ANY_TRUE
-from supportable.ask.starter_file.field_lines import (
-    NO_PROMPTS,
-    Leaf,
-    Prompts,
-    Tree,
-    add_comment,
-    build_tree,
-    flatten_tree,
-    shorten_keys,
-    write_text,
-    write_tree,
-    write_value,
-)
+from supportable.ask.starter_file import field_lines
 from supportable.evidence.exported_values import write_program
 from supportable.facts.deployment import Deployment, Item, values_of
 from supportable.facts.derived import add_derived_facts, derivation_rules
@@ -85,11 +73,11 @@ def write_starter_file(
     nodes = _choose_nodes(stated, partial=partial)
     prompts = _make_prompts(questions, examples or {}, known={**stated.values, **nodes[0].values})
 
-    lines = [HEAD.format(file=file).rstrip(), f"deployment: {write_text(stated.name)}"]
+    lines = [HEAD.format(file=file).rstrip(), f"deployment: {field_lines.write_text(stated.name)}"]
     lines += _write_comments(filled, assumed)
     groups = _build_groups(stated, with_derived, prompts)
     is_short = not partial and all(node.values == nodes[0].values for node in nodes)
-    lines += _write_short_form(groups, nodes, prompts) if is_short else write_tree(groups, indent=0)
+    lines += _write_short_form(groups, nodes, prompts) if is_short else field_lines.write_tree(groups, indent=0)
     lines += _write_programs(stated)
     lines += _write_topics(stated)
     lines += _write_components(stated)
@@ -109,7 +97,7 @@ def write_faults(faults: Sequence[Choice], written: Collection[str]) -> str:
         comment = printable(fault.text)
         for field, value in fault.as_values().items():
             if field not in written:
-                lines.append(add_comment(f"# {field}: {write_value(field, value)}", comment))
+                lines.append(field_lines.add_comment(f"# {field}: {field_lines.write_value(field, value)}", comment))
                 comment = "(with the line above)"
     return "\n".join(["", f"# {ANY_TRUE} If so, uncomment its line.", *lines, ""]) if lines else ""
 
@@ -125,7 +113,9 @@ def _choose_nodes(deployment: Deployment, *, partial: bool) -> tuple[Item, ...]:
     return (*nodes, *copies)
 
 
-def _make_prompts(questions: Sequence[OpenQuestion], examples: Mapping[str, Value], *, known: Mapping[str, Value | Absence]) -> Prompts:
+def _make_prompts(
+    questions: Sequence[OpenQuestion], examples: Mapping[str, Value], *, known: Mapping[str, Value | Absence]
+) -> field_lines.Prompts:
     """Return the first question about each field. A field without an example gets a value that fits the known facts."""
     texts: dict[str, str] = {}
     for question in reversed(questions):
@@ -135,7 +125,7 @@ def _make_prompts(questions: Sequence[OpenQuestion], examples: Mapping[str, Valu
         sample = _choose_sample(field, known)
         if sample is not None:
             samples[field] = sample
-    return Prompts(texts, {**samples, **examples})
+    return field_lines.Prompts(texts, {**samples, **examples})
 
 
 def _write_comments(filled: FilledNodes, assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
@@ -151,27 +141,27 @@ def _write_comments(filled: FilledNodes, assumed: Mapping[str, Value | Absence])
         yield f"# Assumed: {printable(assumption.text)}."
 
 
-def _build_groups(stated: Deployment, with_derived: Deployment, prompts: Prompts) -> Tree:
+def _build_groups(stated: Deployment, with_derived: Deployment, prompts: field_lines.Prompts) -> field_lines.Tree:
     """Return the sections such as `workload` and `cluster`. The derived facts can show that one is `none`."""
-    groups: Tree = {}
+    groups: field_lines.Tree = {}
     for group in dict.fromkeys(name.partition(".")[0] for name, field in FIELDS.items() if field.listing is None):
         if all(with_derived.values.get(field) is ABSENT for field in FIELDS if field.startswith(f"{group}.")):
-            groups[group] = Leaf("none")
-        elif tree := build_tree(group, stated.values, prompts):
+            groups[group] = field_lines.Leaf("none")
+        elif tree := field_lines.build_tree(group, stated.values, prompts):
             groups[group] = tree
     return groups
 
 
-def _write_short_form(groups: Tree, nodes: Sequence[Item], prompts: Prompts) -> Iterator[str]:
+def _write_short_form(groups: field_lines.Tree, nodes: Sequence[Item], prompts: field_lines.Prompts) -> Iterator[str]:
     """Yield one line for each fact of nodes that are alike, then their number or names, then the questions."""
-    tree = flatten_tree({**groups, "nodes": build_tree("nodes", nodes[0].values, prompts)})
-    lines = list(write_tree(shorten_keys(tree), indent=0))
+    tree = field_lines.flatten_tree({**groups, "nodes": field_lines.build_tree("nodes", nodes[0].values, prompts)})
+    lines = list(field_lines.write_tree(field_lines.shorten_keys(tree), indent=0))
     yield from (line for line in lines if not line.startswith("#"))
     if not is_only_counted([node.name for node in nodes]):
-        yield add_comment("nodes:", "all of them, one entry each")
-        yield from (f"  - name: {write_text(node.name)}" for node in nodes)
+        yield field_lines.add_comment("nodes:", "all of them, one entry each")
+        yield from (f"  - name: {field_lines.write_text(node.name)}" for node in nodes)
     else:
-        yield add_comment(f"nodes: {len(nodes)}", "how many there are")
+        yield field_lines.add_comment(f"nodes: {len(nodes)}", "how many there are")
     yield from (line for line in lines if line.startswith("#"))
 
 
@@ -181,7 +171,7 @@ def _write_topics(deployment: Deployment) -> Iterator[str]:
     if topics:
         yield "uses:"
     for topic in topics:
-        entry = f"{topic.removeprefix(TOPIC_PREFIX)}: {write_value(topic, deployment.values[topic])}"
+        entry = f"{topic.removeprefix(TOPIC_PREFIX)}: {field_lines.write_value(topic, deployment.values[topic])}"
         yield f"  - {entry.removesuffix(': yes')}"
 
 
@@ -200,9 +190,9 @@ def _list_components(deployment: Deployment) -> list[ResolvedComponent]:
 
 def _write_assumed(assumed: Mapping[str, Value | Absence]) -> Iterator[str]:
     if assumed:
-        yield add_comment(f"{ASSUMED}:", "not stated in the question; a value elsewhere in this file replaces it")
+        yield field_lines.add_comment(f"{ASSUMED}:", "not stated in the question; a value elsewhere in this file replaces it")
     for field, value in assumed.items():
-        yield f"  {field}: {write_value(field, value)}"
+        yield f"  {field}: {field_lines.write_value(field, value)}"
 
 
 def _write_programs(deployment: Deployment) -> Iterator[str]:
@@ -210,12 +200,12 @@ def _write_programs(deployment: Deployment) -> Iterator[str]:
     # A list of packages has hundreds that no date is known for.
     programs = [program for program in deployment.programs if program.presence is not Presence.INSTALLED or _is_known(program)]
     if programs:
-        yield add_comment(f"{PROGRAMS}:", "what else these machines have")
+        yield field_lines.add_comment(f"{PROGRAMS}:", "what else these machines have")
     for program in programs:
         if program.presence is Presence.RUNNING and not program.node:
-            yield f"  - {write_text(program.full_name)}"
+            yield f"  - {field_lines.write_text(program.full_name)}"
         else:
-            parts = [f"{key}: {write_text(text)}" for key, text in write_program(program).items()]
+            parts = [f"{key}: {field_lines.write_text(text)}" for key, text in write_program(program).items()]
             yield f"  - {{{', '.join(parts)}}}"
 
 
@@ -233,11 +223,11 @@ def _write_unclear(doubts: Sequence[UnclearInput], deployment: Deployment) -> It
     unknown = [phrase.typed for phrase in deployment.parsed_phrases if is_saved_as_unknown(phrase)]
     items += _write_unread(unknown, deployment)
     if items:
-        yield add_comment(f"{UNCLEAR}:", "not fully understood; state it elsewhere in this file, and delete it here")
+        yield field_lines.add_comment(f"{UNCLEAR}:", "not fully understood; state it elsewhere in this file, and delete it here")
         yield from items
 
 
-def _write_nodes(nodes: Sequence[Item], prompts: Prompts, *, is_complete: bool, partial: bool) -> Iterator[str]:
+def _write_nodes(nodes: Sequence[Item], prompts: field_lines.Prompts, *, is_complete: bool, partial: bool) -> Iterator[str]:
     """Yield the section `nodes`. A list in a file counts as complete unless it is marked partial."""
     if any(FIELDS[field].listing for field in prompts.questions):
         yield "# Lines of the first node are needed for each node."
@@ -245,15 +235,15 @@ def _write_nodes(nodes: Sequence[Item], prompts: Prompts, *, is_complete: bool, 
         yield "nodes:"
     elif partial:
         yield "nodes:"
-        yield add_comment("  partial: true", "`false` once every node has its entry")
+        yield field_lines.add_comment("  partial: true", "`false` once every node has its entry")
         yield "  items:"
     else:
-        yield add_comment("nodes:", "all of them, one entry each")
+        yield field_lines.add_comment("nodes:", "all of them, one entry each")
     for index, node in enumerate(nodes):
         # Questions about every node are shown only on the first.
-        tree = build_tree("nodes", node.values, prompts if index == 0 else NO_PROMPTS)
-        yield f"  - name: {write_text(node.name)}"
-        yield from write_tree(tree, indent=4)
+        tree = field_lines.build_tree("nodes", node.values, prompts if index == 0 else field_lines.NO_PROMPTS)
+        yield f"  - name: {field_lines.write_text(node.name)}"
+        yield from field_lines.write_tree(tree, indent=4)
 
 
 def _assign_facts_to_nodes(deployment: Deployment) -> FilledNodes:
@@ -287,25 +277,25 @@ def is_saved_as_unknown(phrase: ParsedPhrase) -> bool:
 def _write_unread(unknown: Sequence[str], deployment: Deployment) -> Iterator[str]:
     """Yield the items of `unclear` for the parts of sentences that withhold a yes, and for those that are only quoted."""
     for clause in find_clauses(unknown, deployment.unread_clauses):
-        yield f"  - unknown: {write_text(clause)}"
+        yield f"  - unknown: {field_lines.write_text(clause)}"
     for clause in deployment.list_remarks():
-        yield f"  - words: {write_text(clause)}"
+        yield f"  - words: {field_lines.write_text(clause)}"
 
 
 def _write_doubt(record: UnclearInput, deployment: Deployment) -> Iterator[str]:
     """Yield an item of `unclear`."""
-    yield f"  - words: {write_text(record.typed)}"
+    yield f"  - words: {field_lines.write_text(record.typed)}"
     for key, values in spell_doubt(record, deployment).items():
-        if pairs := [f"{field}: {write_value(field, value)}" for field, value in values.items()]:
+        if pairs := [f"{field}: {field_lines.write_value(field, value)}" for field, value in values.items()]:
             yield f"    {key}: {{{', '.join(pairs)}}}"
 
 
 def _write_component(identified: ResolvedComponent) -> str:
     """Return an item of `third_party`: its name alone where that says everything."""
     if resolve_component(identified.item) == identified:
-        return write_text(identified.item)
+        return field_lines.write_text(identified.item)
     parts = {"kind": identified.kind.noun, "product": identified.component.product, "maker": identified.component.maker}
-    return "{" + ", ".join(f"{key}: {write_text(text)}" for key, text in parts.items() if text) + "}"
+    return "{" + ", ".join(f"{key}: {field_lines.write_text(text)}" for key, text in parts.items() if text) + "}"
 
 
 def _without_derived_facts(deployment: Deployment) -> Deployment:

@@ -10,25 +10,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from supportable.facts.conditions import (
-    All,
-    Always,
-    Any,
-    Condition,
-    Count,
-    Every,
-    InMatrix,
-    Is,
-    Matrix,
-    Not,
-    Order,
-    Present,
-    Row,
-    Same,
-    Some,
-    is_for_later_releases,
-    walk,
-)
+from supportable.facts import conditions
 from supportable.facts.dates import NO_DATE, UNDATED, add_days
 from supportable.facts.fields import FIELDS
 from supportable.facts.short_term import long_term_only, short_term_releases
@@ -40,7 +22,7 @@ class Mutant(NamedTuple):
     """A changed clause, the matrices to evaluate it with, a description of the change, and the example that would detect it."""
 
     clause: Clause
-    matrices: tuple[Matrix, ...]
+    matrices: tuple[conditions.Matrix, ...]
     change: str
     hint: str
 
@@ -66,7 +48,7 @@ def mutants(clause: Clause, pack: Pack) -> Iterator[Mutant]:
         return
     for changed, change in changed_conditions(clause.requires):
         yield Mutant(clause._replace(requires=changed), pack.matrices, f"requires: {change}", REQUIREMENT_HINT)
-    table_ids = [node.matrix for node in walk(clause.requires) if isinstance(node, InMatrix)]
+    table_ids = [node.matrix for node in conditions.walk(clause.requires) if isinstance(node, conditions.InMatrix)]
     for table_id in table_ids:
         for number, matrix in enumerate(pack.matrices):
             if matrix.id != table_id:
@@ -76,62 +58,62 @@ def mutants(clause: Clause, pack: Pack) -> Iterator[Mutant]:
                 yield Mutant(clause, matrices, f"matrix {table_id}: {change}", hint)
 
 
-def changed_conditions(condition: Condition) -> Iterator[tuple[Condition, str]]:
+def changed_conditions(condition: conditions.Condition) -> Iterator[tuple[conditions.Condition, str]]:
     """Yield every single-change variant of a condition, with a description of the change.
 
-    >>> [change for _, change in changed_conditions(Count("nodes", "at_least", 2))]
+    >>> [change for _, change in changed_conditions(conditions.Count("nodes", "at_least", 2))]
     ['number of nodes above 2', 'number of nodes at_most 2', 'number of nodes at_least 3']
     """
     match condition:
-        case Is() | Order() | Count():
+        case conditions.Is() | conditions.Order() | conditions.Count():
             yield from _changed_comparisons(condition)
-        case Present() | Same() | InMatrix():
-            yield Not(condition), "negated"
-        case All() | Any():
+        case conditions.Present() | conditions.Same() | conditions.InMatrix():
+            yield conditions.Not(condition), "negated"
+        case conditions.All() | conditions.Any():
             yield from _changed_parts(condition)
-        case Not(part):
+        case conditions.Not(part):
             yield part, "negation dropped"
             for changed, change in changed_conditions(part):
-                if changed != Not(part):
-                    yield Not(changed), change
-        case Every(listing, part, if_empty):
-            yield Some(listing, part), f"some of {listing} instead of every"
+                if changed != conditions.Not(part):
+                    yield conditions.Not(changed), change
+        case conditions.Every(listing, part, if_empty):
+            yield conditions.Some(listing, part), f"some of {listing} instead of every"
             for changed, change in changed_conditions(part):
-                yield Every(listing, changed, if_empty), change
-        case Some(listing, part):
-            yield Every(listing, part), f"every of {listing} instead of some"
+                yield conditions.Every(listing, changed, if_empty), change
+        case conditions.Some(listing, part):
+            yield conditions.Every(listing, part), f"every of {listing} instead of some"
             for changed, change in changed_conditions(part):
-                yield Some(listing, changed), change
-        case Always(truth):
-            yield Always(TRUE if truth is FALSE else FALSE), "always and never swapped"
+                yield conditions.Some(listing, changed), change
+        case conditions.Always(truth):
+            yield conditions.Always(TRUE if truth is FALSE else FALSE), "always and never swapped"
 
 
-def _changed_comparisons(condition: Is | Order | Count) -> Iterator[tuple[Condition, str]]:
+def _changed_comparisons(condition: conditions.Is | conditions.Order | conditions.Count) -> Iterator[tuple[conditions.Condition, str]]:
     match condition:
-        case Is(field, values):
-            yield Not(condition), f"{field} negated"
+        case conditions.Is(field, values):
+            yield conditions.Not(condition), f"{field} negated"
             if len(values) > 1:
                 for number, value in enumerate(values):
-                    yield Is(field, values[:number] + values[number + 1 :]), f"{field} without {value}"
-        case Order(field, operator, bound):
+                    yield conditions.Is(field, values[:number] + values[number + 1 :]), f"{field} without {value}"
+        case conditions.Order(field, operator, bound):
             for other in _WRONG_OPERATORS[operator]:
-                yield Order(field, other, bound), f"{field} {other} {bound}"
-            yield Is(field, (bound,)), f"{field} exactly {bound}"
+                yield conditions.Order(field, other, bound), f"{field} {other} {bound}"
+            yield conditions.Is(field, (bound,)), f"{field} exactly {bound}"
             for neighbour in _neighbours(field, bound):
-                yield Order(field, operator, neighbour), f"{field} {operator} {neighbour}"
-        case Count(operator="even" | "odd"):
-            yield Not(condition), "negated"
-        case Count(listing, operator, bound):
+                yield conditions.Order(field, operator, neighbour), f"{field} {operator} {neighbour}"
+        case conditions.Count(operator="even" | "odd"):
+            yield conditions.Not(condition), "negated"
+        case conditions.Count(listing, operator, bound):
             for other in _WRONG_OPERATORS[operator]:
-                yield Count(listing, other, bound), f"number of {listing} {other} {bound}"
-            yield Count(listing, operator, bound + 1), f"number of {listing} {operator} {bound + 1}"
+                yield conditions.Count(listing, other, bound), f"number of {listing} {other} {bound}"
+            yield conditions.Count(listing, operator, bound + 1), f"number of {listing} {operator} {bound + 1}"
 
 
-def _changed_parts(condition: All | Any) -> Iterator[tuple[Condition, str]]:
+def _changed_parts(condition: conditions.All | conditions.Any) -> Iterator[tuple[conditions.Condition, str]]:
     combine = type(condition)
-    without_parts = Always(TRUE if combine is All else FALSE)
+    without_parts = conditions.Always(TRUE if combine is conditions.All else FALSE)
     for number, part in enumerate(condition.parts):
-        if is_for_later_releases(part):
+        if conditions.is_for_later_releases(part):
             continue
         before, after = condition.parts[:number], condition.parts[number + 1 :]
         rest = combine(before + after) if before or after else without_parts
@@ -154,7 +136,7 @@ def _neighbours(field: str, bound: object) -> list[str | int]:
     return []
 
 
-def _matrix_mutants(matrix: Matrix) -> Iterator[tuple[Matrix, str, str]]:
+def _matrix_mutants(matrix: conditions.Matrix) -> Iterator[tuple[conditions.Matrix, str, str]]:
     """Yield each changed table, with a description of the change and a hint."""
     for number, row in enumerate(matrix.rows):
         if row.imported:
@@ -168,7 +150,7 @@ def _matrix_mutants(matrix: Matrix) -> Iterator[tuple[Matrix, str, str]]:
                 yield matrix._replace(rows=(*before, changed, *after)), f"row {row.id}: {change}", hint
 
 
-def _is_undetectable(changed: Row, row: Row, other_rows: Sequence[Row]) -> bool:
+def _is_undetectable(changed: conditions.Row, row: conditions.Row, other_rows: Sequence[conditions.Row]) -> bool:
     """Whether a date of a row was moved to where another row decides the same anyway, so that no example could notice."""
     old, new = row.dates, changed.dates
     if (new.published or "") < (old.published or ""):
@@ -184,19 +166,19 @@ def _is_undetectable(changed: Row, row: Row, other_rows: Sequence[Row]) -> bool:
     return False
 
 
-def _is_predecessor(other: Row, row: Row) -> bool:
+def _is_predecessor(other: conditions.Row, row: conditions.Row) -> bool:
     """Whether `row` replaced another version of itself, which did not end later."""
     if not _are_versions_of_one_row(other, row) or other.dates.withdrawn != row.dates.published:
         return False
     return (other.dates.until or NO_DATE) <= (row.dates.until or NO_DATE)
 
 
-def _are_versions_of_one_row(other: Row, row: Row) -> bool:
+def _are_versions_of_one_row(other: conditions.Row, row: conditions.Row) -> bool:
     """Whether two rows say the same from the same day on. A vendor that moves an end date withdraws one, and publishes the other."""
     return (other.cells, other.listed, other.dates.since) == (row.cells, row.listed, row.dates.since)
 
 
-def _rules_out(other: Row, row: Row) -> bool:
+def _rules_out(other: conditions.Row, row: conditions.Row) -> bool:
     """Whether another row rules out everything that `row` matches, and has begun by the last day of `row`."""
     if other.listed:
         return False
@@ -205,7 +187,7 @@ def _rules_out(other: Row, row: Row) -> bool:
     return is_as_wide and has_begun
 
 
-def _row_mutants(row: Row, matrix: Matrix) -> Iterator[tuple[Row, str, str]]:
+def _row_mutants(row: conditions.Row, matrix: conditions.Matrix) -> Iterator[tuple[conditions.Row, str, str]]:
     """Yield a row with one date moved by a day, or with one cell emptied or changed; each with a description and a hint."""
     for name, field, day in zip(("since", "until", "published", "withdrawn"), row.dates._fields, row.dates, strict=True):
         if day is not None:
@@ -215,11 +197,15 @@ def _row_mutants(row: Row, matrix: Matrix) -> Iterator[tuple[Row, str, str]]:
     for number, cell in enumerate(row.cells):
         if cell is None:
             continue
-        cells: tuple[Is | Order | Present | None, ...] = (*row.cells[:number], None, *row.cells[number + 1 :])
+        cells: tuple[conditions.Is | conditions.Order | conditions.Present | None, ...] = (
+            *row.cells[:number],
+            None,
+            *row.cells[number + 1 :],
+        )
         yield row._replace(cells=cells), f"{cell.field} left open", _open_cell_hint(cell.field, row, matrix)
         hint = f"add examples of this row with each `{cell.field}` that it lists, and with one just outside"
         for changed, change in changed_conditions(cell):
-            if isinstance(changed, Is | Order | Present):
+            if isinstance(changed, conditions.Is | conditions.Order | conditions.Present):
                 yield row._replace(cells=(*row.cells[:number], changed, *row.cells[number + 1 :])), change, hint
 
 
@@ -230,7 +216,7 @@ def _date_hint(name: str, day: str) -> str:
     return f"add examples of this row with `{key}: {before}` and `{key}: {after}`"
 
 
-def _open_cell_hint(field: str, row: Row, matrix: Matrix) -> str:
+def _open_cell_hint(field: str, row: conditions.Row, matrix: conditions.Matrix) -> str:
     """Describe an example that tells a row from one that matches every value of a field."""
     meaning = f"the row then matches every `{field}`"
     has_expiry_effect = row.listed and not matrix.lapses and matrix.unlisted is not FALSE

@@ -16,18 +16,7 @@ from typing import NamedTuple
 from supportable.ask.demands.questions import Mood
 from supportable.case.advice.related import list_related, state_before
 from supportable.case.advice.support_process import Situation
-from supportable.case.duties.actions import (
-    ACTS,
-    CUSTOMER,
-    HELP,
-    ONGOING_ACTS,
-    PROVIDER,
-    REMOVAL,
-    act_words,
-    demand_kind_of,
-    is_harmless,
-    refused_by,
-)
+from supportable.case.duties import actions
 from supportable.case.duties.objections import is_disclaimer, is_permission
 from supportable.case.duties.rules import DutyStatus, describe_conditions, duty_statuses
 from supportable.case.duties.ruling import Allowed, Ruling
@@ -121,7 +110,7 @@ def write_headline(ruling: Ruling, act: str, situation: Situation, *, asked: Moo
     If the release is past its end of support, the line says that first, or last if it answers a question that was `asked`.
     """
     vendor = issuer_name(situation.issuer)
-    action = act_words(act, situation.component_or_default)
+    action = actions.act_words(act, situation.component_or_default)
     denial = deny_obligation(ruling, asked)
     match ruling.allowed:
         case Allowed.YES if denial:
@@ -179,7 +168,7 @@ def _say_yes(permit: DutyStatus, vendor: str, act: str, action: str, situation: 
     if is_disclaimer(clause):
         return f"Yes, but do not count on it: {_describe_rule(permit, situation).rstrip('.')}"
     if not is_permission(permit, act):
-        purpose = " for a test" if demand_kind_of(act) == REMOVAL else ""
+        purpose = " for a test" if actions.demand_kind_of(act) == actions.REMOVAL else ""
         return f"Yes, as we read its documents: {vendor} may {action}{purpose}"
     if clause.life_cycle and situation.end_of_support:
         return f"Yes, as we read its policy: {situation.end_of_support} So {vendor} may {action}"
@@ -191,26 +180,26 @@ def _say_yes(permit: DutyStatus, vendor: str, act: str, action: str, situation: 
         basis = ", as we read its documents"
     elif not document.published:
         basis = ", by an undated copy of its policy"
-    verb = MODAL_VERBS[clause.modality] if is_harmless(act) else "may"
+    verb = MODAL_VERBS[clause.modality] if actions.is_harmless(act) else "may"
     # The rule may allow more than was asked about: to require, and not only to request.
-    return f"Yes{basis}: {vendor} {verb} {act_words(clause.act, situation.component_or_default)}"
+    return f"Yes{basis}: {vendor} {verb} {actions.act_words(clause.act, situation.component_or_default)}"
 
 
 def _say_no(ruling: Ruling, vendor: str, act: str, situation: Situation) -> str:
     duty = ruling.deciding[0]
-    if duty.clause.act in ONGOING_ACTS:
+    if duty.clause.act in actions.ONGOING_ACTS:
         # The rule's own sentence has its limits and conditions, some of which may only be assumed.
         return f"No, within the limits of this rule: {_describe_rule(duty, situation).rstrip('.')}"
     if act == REMOVAL_AS_CONDITION:
         related = list_related(situation.duties, ruling)
         later = ", but may request it later" if any(map(is_request_for_removal, related)) else ""
         return f"No: {vendor} says that removing {situation.component_or_default.name} is no precondition for help{later}"
-    return f"No: {vendor} says that it {MODAL_VERBS[duty.clause.modality]} {act_words(act, situation.component_or_default)}"
+    return f"No: {vendor} says that it {MODAL_VERBS[duty.clause.modality]} {actions.act_words(act, situation.component_or_default)}"
 
 
 def is_request_for_removal(duty: DutyStatus) -> bool:
     """Whether a current rule is about the provider's request for a removal."""
-    return (duty.clause.party, duty.clause.act) == (PROVIDER, "request-removal") and not duty.replaced
+    return (duty.clause.party, duty.clause.act) == (actions.PROVIDER, "request-removal") and not duty.replaced
 
 
 def _say_depends(rules: Sequence[DutyStatus], act: str, vendor: str, action: str, situation: Situation) -> str:
@@ -228,9 +217,9 @@ def _say_unknown(related: Sequence[DutyStatus], act: str, vendor: str, action: s
     if act == REMOVAL_AS_CONDITION and may_ask:
         return f"Unknown: {vendor} may ask for removal, but no rule is known that says whether it may {action}"
     # For a refusal, the nearest answer is a right that the vendor reserves, under a name that only its own rules have.
-    of_provider = [duty for duty in related if duty.clause.party == PROVIDER]
-    reserved_rights = [duty for duty in of_provider if duty.clause.act not in ACTS and duty.is_quoted]
-    if reserved_rights and refused_by(act):
+    of_provider = [duty for duty in related if duty.clause.party == actions.PROVIDER]
+    reserved_rights = [duty for duty in of_provider if duty.clause.act not in actions.ACTS and duty.is_quoted]
+    if reserved_rights and actions.refused_by(act):
         return f"Unknown for this issue: {vendor} {reserved_rights[0].clause.says.rstrip('.')}"
     if related and all(duty.replaced for duty in related):
         return f"Unknown: {vendor} has replaced its text on this, and the current one was not available"
@@ -241,12 +230,12 @@ def list_expectations(situation: Situation, act: str, shown: Sequence[DutyStatus
     """Return what the provider still owes, and what the customer may do about the component, apart from the duties already `shown`."""
     not_shown = [duty for duty in duty_statuses(situation.duties, state_before(act)) if duty not in shown]
     duties = [duty for duty in not_shown if _is_assurance(duty, act)]
-    if allowed is Allowed.UNKNOWN or refused_by(act) == HELP:
+    if allowed is Allowed.UNKNOWN or actions.refused_by(act) == actions.HELP:
         # Our reading that help is owed would answer what the headline leaves open.
-        duties = [duty for duty in duties if not (duty.clause.act == HELP and duty.clause.our_reading)]
+        duties = [duty for duty in duties if not (duty.clause.act == actions.HELP and duty.clause.our_reading)]
     # Quoted rules first, then support's, then those that are in effect already.
-    duties.sort(key=lambda duty: (not duty.is_quoted, duty.clause.party != PROVIDER, duty.truth is not TRUE))
-    is_help_stated = any(duty.clause.act == HELP and not duty.clause.our_reading for duty in (*duties, *shown))
+    duties.sort(key=lambda duty: (not duty.is_quoted, duty.clause.party != actions.PROVIDER, duty.truth is not TRUE))
+    is_help_stated = any(duty.clause.act == actions.HELP and not duty.clause.our_reading for duty in (*duties, *shown))
     sentences = []
     for duty in duties:
         if not duty.clause.our_reading:
@@ -261,10 +250,10 @@ def _is_assurance(duty: DutyStatus, act: str) -> bool:
     clause = duty.clause
     if duty.applies is not TRUE or duty.replaced or duty.ended:
         return False
-    if clause.party == CUSTOMER:
-        return clause.act == "restore-component" and demand_kind_of(act) == REMOVAL
-    if clause.party != PROVIDER or clause.act not in ACTS:
+    if clause.party == actions.CUSTOMER:
+        return clause.act == "restore-component" and actions.demand_kind_of(act) == actions.REMOVAL
+    if clause.party != actions.PROVIDER or clause.act not in actions.ACTS:
         return False
-    if ACTS[clause.act].burdens:
+    if actions.ACTS[clause.act].burdens:
         return clause.modality == "must-not"
     return clause.modality in ("must", "should", "will-try", "may")

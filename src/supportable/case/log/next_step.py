@@ -17,19 +17,9 @@ from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER, REQUEST_UP
 from supportable.case.duties.grounds import NO_GROUND, describe_grounds
 from supportable.case.duties.implied_duties import NOT_SUPPORTED, OPEN
 from supportable.case.duties.rules import CaseState, Duty, DutyStatus, duty_statuses
-from supportable.case.log import cause_steps, vendor_steps
+from supportable.case.log import cause_steps, proposals, vendor_steps
 from supportable.case.log.contested import ContestedDemand
 from supportable.case.log.ledger import Ledger
-from supportable.case.log.proposals import (
-    Proposal,
-    ProposedOption,
-    add_providers_letters,
-    offer_letter,
-    propose_act,
-    propose_attribution,
-    propose_effort,
-    recall_removals,
-)
 from supportable.case.printed_commands import case_command
 from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.fields import FIELDS
@@ -129,20 +119,20 @@ def next_step(
     candidate = next((other.component for other in other_ledgers if other.state.attribution == "unknown"), None)
     if step is None and ledger.state.attribution == "unrelated" and candidate is not None:
         words = f"{component.name} is ruled out: may {candidate.name} be the cause?"
-        step = propose_attribution(words, "suspected", f"what points to {candidate.name}")
+        step = proposals.propose_attribution(words, "suspected", f"what points to {candidate.name}")
         component = candidate
     # 6. Nothing else is due.
     step = step or cause_steps.troubleshoot(ledger, duties, duties_now)
 
     if step is not ruled_out_question:  # That question already states the finding.
         step = _mention_appearance_elsewhere(step, ledger, duties)
-    step = add_providers_letters(step, ledger.component)
-    step = recall_removals(step, (ledger, *other_ledgers))
+    step = proposals.add_providers_letters(step, ledger.component)
+    step = proposals.recall_removals(step, (ledger, *other_ledgers))
     selection = ("--component", component.id) if other_ledgers else ()
     return _fill_in_commands(step._replace(since=step.since or ledger.last_progress), case, component, selection, store)
 
 
-def _fill_in_commands(step: Proposal, case: str, component: Component, selection: tuple[str, ...], store: str) -> NextStep:
+def _fill_in_commands(step: proposals.Proposal, case: str, component: Component, selection: tuple[str, ...], store: str) -> NextStep:
     """Turn the commands of a proposal into command lines. `selection` is the option `--component ID`, if the case has several."""
 
     def write(command: tuple[str, ...]) -> str:
@@ -173,7 +163,7 @@ def _fill_in_commands(step: Proposal, case: str, component: Component, selection
     )
 
 
-def _mention_appearance_elsewhere(step: Proposal, ledger: Ledger, duties: Sequence[Duty]) -> Proposal:
+def _mention_appearance_elsewhere(step: proposals.Proposal, ledger: Ledger, duties: Sequence[Duty]) -> proposals.Proposal:
     """Remind the reader that the issue also appeared without the component, until that is ruled out or the issue is resolved."""
     finding = cause_steps.describe_appearance_elsewhere(ledger, duties)
     if not finding or ledger.state.attribution == "unrelated" or ledger.state.efforts == "resolved":
@@ -181,15 +171,15 @@ def _mention_appearance_elsewhere(step: Proposal, ledger: Ledger, duties: Sequen
     return step._replace(words=f"{step.words} (note that {finding})")
 
 
-def _propose_awaited_step(ledger: Ledger) -> Proposal | None:
+def _propose_awaited_step(ledger: Ledger) -> proposals.Proposal | None:
     """Return the open request or agreed deadline that is due first."""
     open_steps = [
-        Proposal(request.party, request.words, ("arrived", str(request.number)), request.when, request.until)
+        proposals.Proposal(request.party, request.words, ("arrived", str(request.number)), request.when, request.until)
         for request in ledger.requests
         if not request.met
     ]
     open_steps += [
-        propose_act(deadline.party, deadline.act, ledger.component)._replace(until=deadline.until)
+        proposals.propose_act(deadline.party, deadline.act, ledger.component)._replace(until=deadline.until)
         for deadline in ledger.deadlines
         if (deadline.party, deadline.act) not in ledger.state.done
     ]
@@ -197,16 +187,18 @@ def _propose_awaited_step(ledger: Ledger) -> Proposal | None:
     return min(open_steps, key=lambda step: step.until or "9999", default=None)
 
 
-def _ask_which_demand(acts: Sequence[str], component: Component) -> Proposal | None:
+def _ask_which_demand(acts: Sequence[str], component: Component) -> proposals.Proposal | None:
     if not acts:
         return None
-    options = [ProposedOption(act_words(act, component), ("act", PROVIDER, act)) for act in acts]
+    options = [proposals.ProposedOption(act_words(act, component), ("act", PROVIDER, act)) for act in acts]
     # The main command must accuse nobody, because a program may run it unread.
-    step = propose_effort("which of these did support do?")
-    return step._replace(party=CUSTOMER, options=(*options, ProposedOption("none of these: it goes on troubleshooting", step.command)))
+    step = proposals.propose_effort("which of these did support do?")
+    return step._replace(
+        party=CUSTOMER, options=(*options, proposals.ProposedOption("none of these: it goes on troubleshooting", step.command))
+    )
 
 
-def _object_to(contested: Sequence[ContestedDemand], component: Component) -> Proposal | None:
+def _object_to(contested: Sequence[ContestedDemand], component: Component) -> proposals.Proposal | None:
     """Ask for the grounds of the latest contested demand, and then object. The provider's next work ends this step."""
     demand = next((demand for demand in contested if demand.awaits_objection), None)
     if demand is None:
@@ -215,26 +207,26 @@ def _object_to(contested: Sequence[ContestedDemand], component: Component) -> Pr
     refused_act = refused_by(demand.act)
     if refused_act and not demand.is_forbidden:
         return None  # the other steps settle whether help is owed, or lead to the referral
-    grounds = [ProposedOption(describe_grounds(names, component), ("record", "grounds", *names)) for names in demand.grounds]
+    grounds = [proposals.ProposedOption(describe_grounds(names, component), ("record", "grounds", *names)) for names in demand.grounds]
     if grounds and not demand.is_answered:
-        no_ground = ProposedOption("it gave no such ground", ("record", "grounds", NO_GROUND))
+        no_ground = proposals.ProposedOption("it gave no such ground", ("record", "grounds", NO_GROUND))
         words = f"did support give a ground on which it may {action}?"
-        return Proposal(CUSTOMER, words, no_ground.command, options=(*grounds, no_ground))
+        return proposals.Proposal(CUSTOMER, words, no_ground.command, options=(*grounds, no_ground))
     if demand.is_forbidden:
         words = f"send the objection: by its policy, support is not to {action}"
     else:
         words = f"ask in writing on what basis support may {action}"
     if refused_act in ("", HELP):
-        resumption = propose_effort(f"{words}; then record how it continues troubleshooting")
+        resumption = proposals.propose_effort(f"{words}; then record how it continues troubleshooting")
     else:
-        resumption = propose_act(PROVIDER, refused_act, component)._replace(words=f"{words}; then record its assistance")
-    letter = offer_letter("objection")
+        resumption = proposals.propose_act(PROVIDER, refused_act, component)._replace(words=f"{words}; then record its assistance")
+    letter = proposals.offer_letter("objection")
     late_grounds = [option._replace(words=f"if it answers that {option.words}") for option in grounds]
-    options = (letter, ProposedOption("", resumption.command), *late_grounds)
+    options = (letter, proposals.ProposedOption("", resumption.command), *late_grounds)
     return resumption._replace(party=CUSTOMER, other_command=letter.command, is_objection=True, options=options)
 
 
-def _ask_about_unknown_words(ledger: Ledger, answer: Mapping[str, Any] | None) -> Proposal | None:
+def _ask_about_unknown_words(ledger: Ledger, answer: Mapping[str, Any] | None) -> proposals.Proposal | None:
     """Ask about words that were not recognised, while the case has no component and nothing else was done."""
     unrecognised = (answer or {}).get("unrecognised", ())
     if not unrecognised or ledger.component != CLUSTER_SERVICE:
@@ -242,16 +234,16 @@ def _ask_about_unknown_words(ledger: Ledger, answer: Mapping[str, Any] | None) -
     if ledger.state.done or ledger.state.efforts != "none":
         return None
     words = f"`{unrecognised[0]}` was not recognised: if it is a third-party product, add it with its kind"
-    return Proposal(CUSTOMER, words, ("component", unrecognised[0], "--kind", "KIND"))
+    return proposals.Proposal(CUSTOMER, words, ("component", unrecognised[0], "--kind", "KIND"))
 
 
 def _settle_whether_help_is_owed(
     state: CaseState, answer: Mapping[str, Any] | None, duties_now: Sequence[DutyStatus], covered: str, *, has_ended: bool
-) -> Proposal | None:
+) -> proposals.Proposal | None:
     """Return the step that determines whether help is owed. Questions are skipped if help is owed anyway or has started."""
     if state.related == "unknown":
         words = f"does the issue involve {covered or OWN_PRODUCT}? The vendor's help depends on it"
-        return Proposal(CUSTOMER, words, ("record", "related", "yes"))
+        return proposals.Proposal(CUSTOMER, words, ("record", "related", "yes"))
     if answer is None or state.removal_stage != "none":
         return None
     if answer["status"] == NOT_SUPPORTED:
@@ -264,7 +256,7 @@ def _settle_whether_help_is_owed(
     return None
 
 
-def _ask_for_fact(question: Mapping[str, Any]) -> Proposal:
+def _ask_for_fact(question: Mapping[str, Any]) -> proposals.Proposal:
     """Ask the customer an open question about the system. The command takes the fact itself, or else a file with evidence."""
     field = next((FIELDS[name] for name in question["fields"] if name in FIELDS), None)
     if field is None:
@@ -273,17 +265,17 @@ def _ask_for_fact(question: Mapping[str, Any]) -> Proposal:
         fact = f"{field.name}=YES-OR-NO"
     else:
         fact = f"{field.name}=VALUE"
-    return Proposal(CUSTOMER, question["text"], ("evidence", fact))
+    return proposals.Proposal(CUSTOMER, question["text"], ("evidence", fact))
 
 
-def _restore_support(state: CaseState, *, has_ended: bool) -> Proposal | None:
+def _restore_support(state: CaseState, *, has_ended: bool) -> proposals.Proposal | None:
     """Return the step for an unsupported system, or `None` if the provider works on it although its release is past its end of support."""
     words = "change the deployment to a supported configuration and send new evidence"
-    change = Proposal(CUSTOMER, words, ("evidence", "PATH"))
+    change = proposals.Proposal(CUSTOMER, words, ("evidence", "PATH"))
     if not has_ended:
         return change
     work = {act for party, act in state.done if party == PROVIDER} - {"refuse-help", "end-help", REQUEST_UPDATE}
     if work or state.attribution != "unknown":
         return None
-    effort = propose_effort(f"if support still takes the case, record what it tries; otherwise {words}")
+    effort = proposals.propose_effort(f"if support still takes the case, record what it tries; otherwise {words}")
     return change._replace(words=effort.words, other_command=effort.command)

@@ -10,26 +10,18 @@ import re
 from typing import NamedTuple
 
 from supportable.evidence.names import parse_names
+from supportable.facts import field_names
 from supportable.facts.builds import VERSION
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import (
-    CLUSTER_SOFTWARE,
-    HYPERVISOR,
-    HYPERVISOR_VERSION,
-    OS_MINOR_RELEASE,
-    OS_RELEASE,
-    OS_SERVICE_PACK,
-    WORKLOAD_RELEASE,
-)
 from supportable.facts.scopes import KnownValues
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import is_later
 
 LEVELS_BY_PART = {
-    WORKLOAD_RELEASE: (WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update", VERSION),
-    OS_RELEASE: (OS_RELEASE, OS_SERVICE_PACK, OS_MINOR_RELEASE),
-    HYPERVISOR: (HYPERVISOR, HYPERVISOR_VERSION),
-    CLUSTER_SOFTWARE: ("cluster.version",),
+    field_names.WORKLOAD_RELEASE: (field_names.WORKLOAD_RELEASE, "workload.service_pack", "workload.cumulative_update", VERSION),
+    field_names.OS_RELEASE: (field_names.OS_RELEASE, field_names.OS_SERVICE_PACK, field_names.OS_MINOR_RELEASE),
+    field_names.HYPERVISOR: (field_names.HYPERVISOR, field_names.HYPERVISOR_VERSION),
+    field_names.CLUSTER_SOFTWARE: ("cluster.version",),
 }
 """The levels of each part, from large to small."""
 _PART_OF = {field: part for part, levels in LEVELS_BY_PART.items() for field in levels}
@@ -64,26 +56,26 @@ class NamedRelease(NamedTuple):
     def follows(self, other: NamedRelease) -> bool:
         """Return whether this is a later release or update of the other's product."""
         field = self.find_difference(other)
-        if not field or field == HYPERVISOR:
+        if not field or field == field_names.HYPERVISOR:
             return False
         return is_later(field, other.values[field], self.values[field])
 
 
 def list_levels(part: str) -> tuple[str, ...]:
     """Return the levels of a part. Those of a hypervisor include each version that a pack lists for hosts."""
-    return (HYPERVISOR, *sorted(host_fields())) if part == HYPERVISOR else LEVELS_BY_PART[part]
+    return (field_names.HYPERVISOR, *sorted(host_fields())) if part == field_names.HYPERVISOR else LEVELS_BY_PART[part]
 
 
 def read_levels(name: str, part: str) -> LevelValues:
     """Return the levels that a name states; none unless every word is recognised, and is about this part.
 
-    >>> read_levels("SLES 15 SP4", OS_RELEASE)
+    >>> read_levels("SLES 15 SP4", field_names.OS_RELEASE)
     {'nodes.os.release': 'sles-15', 'nodes.os.service_pack': 4}
-    >>> read_levels("SLES 15 SP4", WORKLOAD_RELEASE)
+    >>> read_levels("SLES 15 SP4", field_names.WORKLOAD_RELEASE)
     {}
     """
     # Some hypervisors take a version only as the value of their field.
-    parsed = parse_names(name, field=HYPERVISOR if part == HYPERVISOR else None)
+    parsed = parse_names(name, field=field_names.HYPERVISOR if part == field_names.HYPERVISOR else None)
     if parsed.unread_spans or parsed.corrections or parsed.ambiguities:
         return {}
     stated: LevelValues = {}

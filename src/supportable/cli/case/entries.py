@@ -37,17 +37,7 @@ from supportable.case.log.command_types import CaseCommand, EntryDetails
 from supportable.case.log.commands import EVERY_TIME, ROLES, VENDOR_REPLIES
 from supportable.case.log.date_input import local_time, parse_date
 from supportable.case.log.state import reproduction_of
-from supportable.cli.case.shared import (
-    case_reports,
-    component_argument,
-    entry_arguments,
-    load_named_case,
-    open_store,
-    pack_cache,
-    read_attached,
-    read_case,
-    read_case_system,
-)
+from supportable.cli.case import shared
 from supportable.cli.terminal import MET, Command, print_note, print_report, today
 from supportable.errors import UsageError, require_choice
 from supportable.evidence.read import Reading
@@ -79,7 +69,7 @@ def commands() -> Mapping[str, Command]:
 
 def _case_argument(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("case", metavar="CASE", help="the id of a case")
-    component_argument(parser)
+    shared.component_argument(parser)
 
 
 def _reporting_party_argument(parser: argparse.ArgumentParser) -> None:
@@ -90,9 +80,9 @@ def _reporting_party_argument(parser: argparse.ArgumentParser) -> None:
 
 def _add_entry(options: argparse.Namespace, entry: CaseCommand, at: str) -> int:
     """Add an entry with its author and attachments, and print the result."""
-    files, contents = read_attached(options)
-    with open_store(options) as store:
-        case = load_named_case(store, options)
+    files, contents = shared.read_attached(options)
+    with shared.open_store(options) as store:
+        case = shared.load_named_case(store, options)
         case = casework.record_entry(store, case, entry, at, contents, EntryDetails(find_author(options.person), files))
     return _print_recorded(options, case)
 
@@ -107,7 +97,7 @@ def _record_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--basis", metavar="TEXT", default="", help="for `attribution`: the evidence for this finding")
     parser.add_argument("--text", metavar="TEXT", default="", help="additional details")
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _record(options: argparse.Namespace) -> int:
@@ -134,7 +124,7 @@ def _parse_due_date(text: str, when: str, *, must_be_future: bool = False) -> st
 
 
 def _print_recorded(options: argparse.Namespace, case: CaseFile) -> int:
-    print_report(case_reports(options).recorded(case, case.problems_of_last_entry(today())))
+    print_report(shared.case_reports(options).recorded(case, case.problems_of_last_entry(today())))
     return MET
 
 
@@ -145,7 +135,7 @@ def _act_arguments(parser: argparse.ArgumentParser) -> None:
         "act", metavar="ACT", help=f"of support: {', '.join(ACT_BY_DEMAND)}, ...; of the customer: remove-component, engage-vendor, ..."
     )
     _text_argument(parser)
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _text_argument(parser: argparse.ArgumentParser) -> None:
@@ -161,7 +151,7 @@ def _refer_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("--engaged", metavar="NUMBER", default="", help="the customer's ticket number, if the vendor is already engaged")
     _text_argument(parser)
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _refer(options: argparse.Namespace) -> int:
@@ -169,9 +159,9 @@ def _refer(options: argparse.Namespace) -> int:
     when = parse_entry_time(options.at, at)
     engaged = [command_types.PerformAct("customer", "engage-vendor", when, options.engaged)] if options.engaged else []
     referral = command_types.PerformAct("support-provider", "refer-to-vendor", when, options.text)
-    files, contents = read_attached(options)
-    with open_store(options) as store:
-        case = load_named_case(store, options)
+    files, contents = shared.read_attached(options)
+    with shared.open_store(options) as store:
+        case = shared.load_named_case(store, options)
         case = casework.record_entries(store, case, [*engaged, referral], at, contents, EntryDetails(find_author(options.person), files))
     return _print_recorded(options, case)
 
@@ -189,7 +179,7 @@ def _ask_arguments(parser: argparse.ArgumentParser) -> None:
         default="support-provider",
         help="the requesting party (default: support-provider)",
     )
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _ask(options: argparse.Namespace) -> int:
@@ -206,7 +196,7 @@ def _arrived_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--text", metavar="TEXT", default="", help="additional details")
     _reporting_party_argument(parser)
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _arrived(options: argparse.Namespace) -> int:
@@ -229,7 +219,7 @@ def _reply_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--next", dest="until", metavar="DATE", default="", help="the date of the next update, or by which information is needed"
     )
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _reply(options: argparse.Namespace) -> int:
@@ -257,7 +247,7 @@ def _evidence_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--by", metavar="PARTY", type=normalise_choice, default="customer", help="the party that provided it (default: customer)"
     )
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _evidence(options: argparse.Namespace) -> int:
@@ -270,9 +260,9 @@ def _evidence(options: argparse.Namespace) -> int:
 def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile], Reading | list[str]], component_id: str = "") -> int:
     """Add evidence, check the system again, and print what changes. `new_evidence` gets the case, and returns facts or paths."""
     at = now_in_utc()
-    files, contents = read_attached(options)
-    with open_store(options) as store:
-        case = load_named_case(store, options)
+    files, contents = shared.read_attached(options)
+    with shared.open_store(options) as store:
+        case = shared.load_named_case(store, options)
         case, comparison = evidence.add_evidence(
             store,
             case,
@@ -280,11 +270,11 @@ def _judge_again(options: argparse.Namespace, new_evidence: Callable[[CaseFile],
             at=at,
             when=parse_entry_time(options.at, at),
             by=options.by,
-            today=PolicyQuery(as_of=today(), known=today(), cache=pack_cache()),
+            today=PolicyQuery(as_of=today(), known=today(), cache=shared.pack_cache()),
             entry_details=EntryDetails(find_author(options.person), files),
             contents=contents,
         )
-    print_report(case_reports(options).compared(case.view_for(component_id), comparison))
+    print_report(shared.case_reports(options).compared(case.view_for(component_id), comparison))
     return MET
 
 
@@ -293,7 +283,7 @@ def _component_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("name", metavar="NAME", nargs="?", default="", help="a product or a kind to add, such as DataKeeper or antivirus")
     kind_arguments(parser)
     parser.add_argument("--by", metavar="PARTY", type=normalise_choice, default="customer", help="the reporting party (default: customer)")
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def kind_arguments(parser: argparse.ArgumentParser) -> None:
@@ -304,8 +294,8 @@ def kind_arguments(parser: argparse.ArgumentParser) -> None:
 
 def _component(options: argparse.Namespace) -> int:
     if not (options.name or options.kind):
-        case = read_case(options)
-        print_report(case_reports(options).next_acts(case, case.next_acts(), "", False))
+        case = shared.read_case(options)
+        print_report(shared.case_reports(options).next_acts(case, case.next_acts(), "", False))
         return MET
     component = component_given(options.name, options.kind, options.maker)
 
@@ -323,7 +313,7 @@ def _correct_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("event", metavar="EVENT", type=int, help="the event number, as listed by `supportable case show`")
     parser.add_argument("--why", metavar="TEXT", required=True, help="what was wrong")
     _reporting_party_argument(parser)
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _correct(options: argparse.Namespace) -> int:
@@ -335,7 +325,7 @@ def _reopen_arguments(parser: argparse.ArgumentParser) -> None:
     _case_argument(parser)
     parser.add_argument("--why", metavar="TEXT", required=True, help="the reason for reopening")
     _reporting_party_argument(parser)
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _reopen(options: argparse.Namespace) -> int:
@@ -348,15 +338,15 @@ def _forget_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("events", metavar="EVENT", nargs="*", type=int, help="only these entries (default: all)")
     parser.add_argument("--why", metavar="TEXT", required=True, help="the reason, such as `two-year retention period`")
     _reporting_party_argument(parser)
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _forget(options: argparse.Namespace) -> int:
     if options.files:
         print_note("`--file` was ignored: attach the file to a note instead")
     at = now_in_utc()
-    with open_store(options) as store:
-        case = load_named_case(store, options)
+    with shared.open_store(options) as store:
+        case = shared.load_named_case(store, options)
         removal, erased = erasure.plan_erasure(case.log, options.events)
         entry = command_types.EraseTexts(erased, options.why, options.by, parse_entry_time(options.at, at))
         case = casework.erase_texts(store, case, entry, at, removal, EntryDetails(find_author(options.person)))
@@ -388,7 +378,7 @@ def _trial_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--vouched-by", metavar="NAME", default="", help="the person who confirms what the description of a reference leaves open"
     )
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
     parser.set_defaults(words_last=False)
 
 
@@ -397,13 +387,15 @@ def _trial(options: argparse.Namespace) -> int:
     when = parse_entry_time(options.at, at)
     require_choice(options.role, ROLES, "role of an environment")
     require_choice(options.outcome, OUTCOMES, "outcome of a trial")
-    files, contents = read_attached(options)
+    files, contents = shared.read_attached(options)
     file_digests = tuple(file_digest(Path(file)) for file in options.files)
-    with open_store(options) as store:
-        case = load_named_case(store, options)
-        system = read_case_system(options.paths, question_of(case.opening))
+    with shared.open_store(options) as store:
+        case = shared.load_named_case(store, options)
+        system = shared.read_case_system(options.paths, question_of(case.opening))
         vouched = bool(options.vouched_by)
-        environment, evidence_files = judge_environment(case, store, system, options.environment, options.role, pack_cache(), vouched)
+        environment, evidence_files = judge_environment(
+            case, store, system, options.environment, options.role, shared.pack_cache(), vouched
+        )
         trial = command_types.RecordTrials(
             environment, options.outcome, options.by, when, options.count, options.reason, file_digests, (), options.vouched_by
         )
@@ -412,7 +404,7 @@ def _trial(options: argparse.Namespace) -> int:
             entries.insert(0, command_types.RecordEntry("goal", options.by, when, EVERY_TIME))
         details = EntryDetails(find_author(options.person), files)
         case = casework.record_entries(store, case, entries, at, {**evidence_files, **contents}, details)
-    print_report(case_reports(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))
+    print_report(shared.case_reports(options).reproduction(case, reproduction_of(case.ledger), case.ledger.has_goal))
     is_unfit = environment.role == "reference" and not environment.is_reference
     if is_unfit and (environment.missing or environment.list_lacking(unstated=True)):
         print_note("To vouch for what the lab's description leaves open: `--vouched-by NAME`.")
@@ -426,7 +418,7 @@ def _close_arguments(parser: argparse.ArgumentParser) -> None:
         "--by", metavar="PARTY", type=normalise_choice, help="who closed it (default: support-provider; customer for `withdrawn`)"
     )
     _text_argument(parser)
-    entry_arguments(parser)
+    shared.entry_arguments(parser)
 
 
 def _close(options: argparse.Namespace) -> int:

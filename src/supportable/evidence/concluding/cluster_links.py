@@ -9,14 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from supportable.evidence.readers.reader import (
-    INSTALLED,
-    ConditionalObservation,
-    LinkAddresses,
-    NetworkInterface,
-    NodeIdentity,
-    ReaderOutput,
-)
+from supportable.evidence.readers import reader
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import ABSENT, Observation
 
@@ -26,25 +19,25 @@ _PHYSICAL = (("nodes.virtual", (False,)), ("nodes.os.architecture", ("x64",)))
 
 def with_link_facts(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the addresses of links and interfaces with the facts that they show together."""
-    if not records.has(NetworkInterface, LinkAddresses, NodeIdentity):
+    if not records.has(reader.NetworkInterface, reader.LinkAddresses, reader.NodeIdentity):
         return records
     links_by_node = _list_links(records)
     in_a_cloud = bool(records.values_of("nodes.cloud") - {ABSENT})
-    facts: list[ReaderOutput] = []
+    facts: list[reader.ReaderOutput] = []
     for links in links_by_node:
         facts += _observe_addresses(links, in_a_cloud=in_a_cloud)
     facts += _observe_redundancy([link for links in links_by_node for link in links])
-    return records.without(records.of(NetworkInterface, LinkAddresses, NodeIdentity)).plus(facts)
+    return records.without(records.of(reader.NetworkInterface, reader.LinkAddresses, reader.NodeIdentity)).plus(facts)
 
 
-def _list_links(records: EvidenceRecords) -> list[list[NetworkInterface]]:
+def _list_links(records: EvidenceRecords) -> list[list[reader.NetworkInterface]]:
     """Return the interfaces that carry the links of each node that shows all of them."""
-    interfaces = {interface.address: interface for interface in records.of(NetworkInterface)}
-    complete_nodes = [node for node in records.of(LinkAddresses) if interfaces.keys() >= set(node.addresses)]
+    interfaces = {interface.address: interface for interface in records.of(reader.NetworkInterface)}
+    complete_nodes = [node for node in records.of(reader.LinkAddresses) if interfaces.keys() >= set(node.addresses)]
     return [[interfaces[address] for address in node.addresses] for node in complete_nodes]
 
 
-def _observe_addresses(links: Sequence[NetworkInterface], *, in_a_cloud: bool) -> Iterator[Observation]:
+def _observe_addresses(links: Sequence[reader.NetworkInterface], *, in_a_cloud: bool) -> Iterator[Observation]:
     """Yield what the addresses of one node show. A cloud hands out fixed addresses by DHCP too, so a lease there shows nothing."""
     first = links[0]
     leased = next((link for link in links if link.by_dhcp), None)
@@ -57,12 +50,12 @@ def _observe_addresses(links: Sequence[NetworkInterface], *, in_a_cloud: bool) -
         yield Observation("cluster.links_on_different_networks", len(networks) == len(links), first.source)
 
 
-def _observe_redundancy(links: Sequence[NetworkInterface]) -> Iterator[ReaderOutput]:
+def _observe_redundancy(links: Sequence[reader.NetworkInterface]) -> Iterator[reader.ReaderOutput]:
     """Yield how the links of all nodes are protected against the failure of an adapter."""
     unprotected = next((link for link in links if link.redundancy is ABSENT), None)
     if unprotected:
         # A hint of this rank gives way to what the user states, and counts only on a machine with the facts that it `needs`.
-        yield ConditionalObservation("cluster.link_redundancy", ABSENT, unprotected.source, rank=INSTALLED, needs=_PHYSICAL)
+        yield reader.ConditionalObservation("cluster.link_redundancy", ABSENT, unprotected.source, rank=reader.INSTALLED, needs=_PHYSICAL)
     are_alike = len({link.redundancy for link in links}) == 1
     for link in links:
         if are_alike and isinstance(link.redundancy, str):

@@ -18,15 +18,7 @@ from supportable.evidence.node_reports.items import CIB, ItemScope, ReportItem
 from supportable.evidence.node_reports.members import is_same_machine, node_key
 from supportable.evidence.node_reports.precedence import is_newer
 from supportable.evidence.node_reports.report import Report
-from supportable.evidence.readers.reader import (
-    INSTALLED,
-    ConditionalObservation,
-    FencingEvidence,
-    FieldPart,
-    OptionFile,
-    ReaderOutput,
-    ValidationRun,
-)
+from supportable.evidence.readers import reader
 from supportable.facts.fact import THIS_MACHINE, NameList, Observation, ReportUse, UnclearInput, UnclearReason, is_unknown_value
 from supportable.facts.field_names import CAN_BE_FENCED, NODE_VERSION_FIELDS, NODES, WORKLOAD_PRODUCT
 from supportable.facts.fields import LISTINGS
@@ -48,12 +40,12 @@ class Claim(NamedTuple):
     value: object
 
 
-def make_claim(entry: ReaderOutput, machine: str) -> Claim:
+def make_claim(entry: reader.ReaderOutput, machine: str) -> Claim:
     """Return what a finding in a report of `machine` says."""
     match entry:
         case Observation():
             return Claim(ClaimSubject(entry.field, _name_item(entry, machine)), entry.value)
-        case ConditionalObservation():
+        case reader.ConditionalObservation():
             return Claim(ClaimSubject(entry.field, _name_item(entry, machine), entry.applications), entry.value)
         case UnclearInput(obstacle=UnclearReason.PARTLY_READ):
             # It gives way to a value, and replaces none.
@@ -62,25 +54,25 @@ def make_claim(entry: ReaderOutput, machine: str) -> Claim:
             return Claim(ClaimSubject(entry.field, _name_item(entry, machine)), entry.reason)
         case NameList():
             return Claim(ClaimSubject(entry.listing), frozenset(map(node_key, entry.names)))
-        case FencingEvidence():
+        case reader.FencingEvidence():
             return Claim(ClaimSubject(CAN_BE_FENCED, variant=(entry.setup.detail.name,)), entry.setup)
-        case FieldPart():
+        case reader.FieldPart():
             return Claim(ClaimSubject(entry.field, entry.name, (entry.group,)), entry.value)
     return Claim(ClaimSubject(type(entry).__name__), None)
 
 
-def _name_item(entry: Observation | ConditionalObservation | UnclearInput, machine: str) -> str | None:
+def _name_item(entry: Observation | reader.ConditionalObservation | UnclearInput, machine: str) -> str | None:
     """Return the item that a finding is about, with a node as its key."""
     if entry.item is None or not entry.field.startswith(NODES):
         return entry.item
     return node_key(machine if entry.item == THIS_MACHINE else entry.item)
 
 
-def states_fact(entry: ReaderOutput) -> bool:
+def states_fact(entry: reader.ReaderOutput) -> bool:
     """Return whether a finding gives a value or a list, and does not only help to place others."""
-    if isinstance(entry, Observation | ConditionalObservation) or is_unknown_value(entry):
+    if isinstance(entry, Observation | reader.ConditionalObservation) or is_unknown_value(entry):
         return entry.field != NODES and ("." in entry.field or entry.field in LISTINGS)
-    return isinstance(entry, NameList | FencingEvidence | OptionFile)
+    return isinstance(entry, NameList | reader.FencingEvidence | reader.OptionFile)
 
 
 class ReportIndex:
@@ -102,15 +94,15 @@ class ReportIndex:
         """Return whether this report has all that another's item shows. Pacemaker's tools print parts of its configuration, the CIB."""
         return item.subject in self.subjects or (item.scope is ItemScope.PACEMAKER and CIB in self.subjects)
 
-    def settles(self, entry: ReaderOutput, point: ClaimSubject) -> bool:
+    def settles(self, entry: reader.ReaderOutput, point: ClaimSubject) -> bool:
         """Return whether it has a finding on the same subject that is at least as certain."""
         points = self._points if _is_only_installed(entry) else self._definite_points
         # One application does not rule out another.
         return point in points or (point.field != WORKLOAD_PRODUCT and point._replace(variant=()) in points)
 
 
-def _is_only_installed(entry: ReaderOutput) -> bool:
-    return type(entry) is ConditionalObservation and entry.rank == INSTALLED
+def _is_only_installed(entry: reader.ReaderOutput) -> bool:
+    return type(entry) is reader.ConditionalObservation and entry.rank == reader.INSTALLED
 
 
 def replace_older(reports: Sequence[Report]) -> None:
@@ -134,7 +126,7 @@ def _replace(older: Report, newer: Report) -> None:
         claim = claims[index]
         is_settled = view.settles(entry, claim.point)
         # Validations have dates of their own, and `evidence/concluding/validations.py` compares them.
-        if (is_settled or view.covers(older.item_at[entry.source])) and type(entry) is not ValidationRun:
+        if (is_settled or view.covers(older.item_at[entry.source])) and type(entry) is not reader.ValidationRun:
             outdated.add(index)
         if is_settled and type(entry) is Observation and claim not in view.claims:
             dependents.update(_list_dependents(claim.point, newer.record.machine or machine))

@@ -35,39 +35,10 @@ from typing import NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
-from supportable.facts.conditions import (
-    All,
-    Always,
-    Any,
-    Condition,
-    Count,
-    Every,
-    InMatrix,
-    Is,
-    Matrix,
-    Not,
-    Order,
-    Present,
-    Row,
-    Same,
-    Some,
-    compare,
-)
+from supportable.facts import conditions
 from supportable.facts.fields import FIELDS
+from supportable.fleet.engines import lookup_steps
 from supportable.fleet.engines.codes import smallest_type
-from supportable.fleet.engines.lookup_steps import (
-    DeploymentCodes,
-    FieldCodes,
-    GroupTable,
-    ItemTestCodes,
-    JoinCodes,
-    LookupLayer,
-    LookupStep,
-    OddCodes,
-    SameCodes,
-    SizeCodes,
-    TableCodes,
-)
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN
 from supportable.policy.engine.value_classes import ValueClasses
 
@@ -86,11 +57,11 @@ _IDENTITY = np.array([0, 1, 2], np.uint8)
 class Formula(NamedTuple):
     """A conjunction of parts, each with its required truth value. If `negated`, it represents the opposite of the condition."""
 
-    parts: tuple[tuple[Condition, bool], ...]
+    parts: tuple[tuple[conditions.Condition, bool], ...]
     negated: bool
 
 
-def formula_of(condition: Condition, either_way: bool = True) -> Formula:
+def formula_of(condition: conditions.Condition, either_way: bool = True) -> Formula:
     """Return the condition as an "and" of parts, or its opposite where that has more parts (and `either_way` allows it).
 
     "A and not B" has the parts (A, True) and (B, False). "A or B" would be a single part that reads the inputs of both, so it becomes
@@ -102,15 +73,15 @@ def formula_of(condition: Condition, either_way: bool = True) -> Formula:
     return Formula(straight, negated=False)
 
 
-def _conjuncts(condition: Condition, wanted_truth: bool) -> Iterable[tuple[Condition, bool]]:
+def _conjuncts(condition: conditions.Condition, wanted_truth: bool) -> Iterable[tuple[conditions.Condition, bool]]:
     match condition:
-        case All(parts) if wanted_truth:
+        case conditions.All(parts) if wanted_truth:
             for part in parts:
                 yield from _conjuncts(part, True)
-        case Any(parts) if not wanted_truth:
+        case conditions.Any(parts) if not wanted_truth:
             for part in parts:
                 yield from _conjuncts(part, False)
-        case Not(part):
+        case conditions.Not(part):
             yield from _conjuncts(part, not wanted_truth)
         case _:
             yield condition, wanted_truth
@@ -129,9 +100,9 @@ class InputScope:
     def __init__(
         self,
         classes: Mapping[str, ValueClasses],
-        matrices: Mapping[str, Matrix],
+        matrices: Mapping[str, conditions.Matrix],
         above: InputScope | None = None,
-        slots: Mapping[Condition, tuple[str, int]] | None = None,
+        slots: Mapping[conditions.Condition, tuple[str, int]] | None = None,
         counts: Mapping[str, tuple[int, ...]] | None = None,
     ) -> None:
         self.classes = classes
@@ -139,17 +110,19 @@ class InputScope:
         self.above = above
         self.slots = slots or {}
         self.counts = counts or {}
-        self.steps: list[LookupStep] = []
+        self.steps: list[lookup_steps.LookupStep] = []
         self.sizes: list[int] = []
-        self._index_by_step: dict[tuple[type, LookupStep], int] = {}
-        self._leaves: dict[Condition, tuple[int, Truths] | None] = {}
-        self._reads: dict[Condition, frozenset[int]] = {}
+        self._index_by_step: dict[tuple[type, lookup_steps.LookupStep], int] = {}
+        self._leaves: dict[conditions.Condition, tuple[int, Truths] | None] = {}
+        self._reads: dict[conditions.Condition, frozenset[int]] = {}
 
-    def _add_input(self, step: LookupStep, size: int) -> int:
+    def _add_input(self, step: lookup_steps.LookupStep, size: int) -> int:
         """Return the index of the input that a step computes, with `size` codes. An equal step is reused, unless it is a table."""
         next_index = len(self.steps)
         # Named tuples of different types compare equal if their values do, so the type is part of the key.
-        step_index = next_index if isinstance(step, TableCodes) else self._index_by_step.setdefault((type(step), step), next_index)
+        step_index = (
+            next_index if isinstance(step, lookup_steps.TableCodes) else self._index_by_step.setdefault((type(step), step), next_index)
+        )
         if step_index == len(self.steps):
             self.steps.append(step)
             self.sizes.append(size)
@@ -159,10 +132,10 @@ class InputScope:
         """Return the input that holds the codes of a field."""
         size = self.classes[name].size
         if self.above is not None and FIELDS[name].listing is None:
-            return self._add_input(DeploymentCodes(self.above.field(name)), size)
-        return self._add_input(FieldCodes(name), size)
+            return self._add_input(lookup_steps.DeploymentCodes(self.above.field(name)), size)
+        return self._add_input(lookup_steps.FieldCodes(name), size)
 
-    def leaf(self, condition: Condition) -> tuple[int, Truths] | None:
+    def leaf(self, condition: conditions.Condition) -> tuple[int, Truths] | None:
         """Return the single input that determines a condition and the truth for each code, or `None` for a compound condition.
 
         If "service pack at least 2" is the only test of its field, its truths are [1, 0, 2]: unknown, false and true.
@@ -171,43 +144,43 @@ class InputScope:
             self._leaves[condition] = self._find_leaf(condition)
         return self._leaves[condition]
 
-    def _find_leaf(self, condition: Condition) -> tuple[int, Truths] | None:
+    def _find_leaf(self, condition: conditions.Condition) -> tuple[int, Truths] | None:
         match condition:
-            case Is(field) | Order(field) | Present(field):
+            case conditions.Is(field) | conditions.Order(field) | conditions.Present(field):
                 return self.field(field), np.array(self.classes[field].truths[condition], np.uint8)
-            case Same(field):
-                return self._add_input(SameCodes(field), 3), _IDENTITY
-            case Count(listing, "even" | "odd" as parity):
-                return self._add_input(OddCodes(listing), 3), _IDENTITY if parity == "odd" else 2 - _IDENTITY
-            case Count(listing, operator, bound):
+            case conditions.Same(field):
+                return self._add_input(lookup_steps.SameCodes(field), 3), _IDENTITY
+            case conditions.Count(listing, "even" | "odd" as parity):
+                return self._add_input(lookup_steps.OddCodes(listing), 3), _IDENTITY if parity == "odd" else 2 - _IDENTITY
+            case conditions.Count(listing, operator, bound):
                 bounds = self.counts[listing]
                 truths = np.array([_truth_of_count(operator, bound, code, bounds) for code in range(2 * (len(bounds) + 1))], np.uint8)
-                return self._add_input(SizeCodes(listing, bounds), len(truths)), truths
-            case Every() | Some():
+                return self._add_input(lookup_steps.SizeCodes(listing, bounds), len(truths)), truths
+            case conditions.Every() | conditions.Some():
                 listing, slot = self.slots[condition]
                 # The slot of "some node is virtual" holds "every node is not virtual", so its truth is inverted.
-                truths = _IDENTITY if isinstance(condition, Every) else 2 - _IDENTITY
-                return self._add_input(ItemTestCodes(listing, slot), 3), truths
-            case Always() | All() | Any() | Not() | InMatrix():
+                truths = _IDENTITY if isinstance(condition, conditions.Every) else 2 - _IDENTITY
+                return self._add_input(lookup_steps.ItemTestCodes(listing, slot), 3), truths
+            case conditions.Always() | conditions.All() | conditions.Any() | conditions.Not() | conditions.InMatrix():
                 return None
 
-    def reads(self, condition: Condition) -> frozenset[int]:
+    def reads(self, condition: conditions.Condition) -> frozenset[int]:
         """Return the inputs that a condition reads."""
         if condition not in self._reads:
             self._reads[condition] = self._reads_of(condition)
         return self._reads[condition]
 
-    def _reads_of(self, condition: Condition) -> frozenset[int]:
+    def _reads_of(self, condition: conditions.Condition) -> frozenset[int]:
         leaf = self.leaf(condition)
         if leaf is not None:
             input_index, _ = leaf
             return frozenset((input_index,))
         match condition:
-            case All(parts) | Any(parts):
+            case conditions.All(parts) | conditions.Any(parts):
                 return frozenset[int]().union(*(self.reads(part) for part in parts))
-            case Not(part):
+            case conditions.Not(part):
                 return self.reads(part)
-            case InMatrix(name):
+            case conditions.InMatrix(name):
                 all_cells = [cell for row in self.matrices[name].rows for cell in row.cells]
                 cells = {cell for cell in all_cells if cell is not None}
                 return frozenset(self.field(cell.field) for cell in cells)
@@ -222,12 +195,12 @@ class InputScope:
         """Return each input's multiplier in the index of a combination; the last input varies fastest."""
         return tuple(self.size(inputs[at + 1 :]) for at in range(len(inputs)))
 
-    def table(self, condition: Condition, inputs: tuple[int, ...]) -> Truths:
+    def table(self, condition: conditions.Condition, inputs: tuple[int, ...]) -> Truths:
         """Return the truth of a condition for every combination of the codes of `inputs`, among which are all it reads."""
         shape = tuple(self.sizes[input_index] for input_index in inputs)
         return np.broadcast_to(self._truths(condition, inputs), shape).ravel()
 
-    def _truths(self, condition: Condition, inputs: tuple[int, ...]) -> Truths:
+    def _truths(self, condition: conditions.Condition, inputs: tuple[int, ...]) -> Truths:
         """Return the truths of a condition with an axis for each input. The axis of an input that it does not read has length 1."""
         leaf = self.leaf(condition)
         if leaf is not None:
@@ -237,19 +210,19 @@ class InputScope:
             return truths.reshape(tuple(len(truths) if at == axis else 1 for at in range(len(inputs))))
         all_true = np.full((1,) * len(inputs), 2, np.uint8)
         match condition:
-            case All(parts):
+            case conditions.All(parts):
                 return reduce(np.minimum, (self._truths(part, inputs) for part in parts), all_true)
-            case Any(parts):
+            case conditions.Any(parts):
                 return reduce(np.maximum, (self._truths(part, inputs) for part in parts), all_true * 0)
-            case Not(part):
+            case conditions.Not(part):
                 return 2 - self._truths(part, inputs)
-            case InMatrix(name):
+            case conditions.InMatrix(name):
                 return self._matrix_truths(self.matrices[name], inputs, all_true)
-            case Always(truth):
+            case conditions.Always(truth):
                 return np.full_like(all_true, int(truth))
         raise AssertionError(condition)
 
-    def _matrix_truths(self, matrix: Matrix, inputs: tuple[int, ...], all_true: Truths) -> Truths:
+    def _matrix_truths(self, matrix: conditions.Matrix, inputs: tuple[int, ...], all_true: Truths) -> Truths:
         """A matrix holds if a row lists the combination and no row rules it out. `matrix.unlisted` is the truth if none lists it."""
         listed, ruled_out = np.full_like(all_true, int(matrix.unlisted)), all_true * 0
         for row in matrix.rows:
@@ -260,7 +233,7 @@ class InputScope:
                 ruled_out = np.maximum(ruled_out, truth)
         return np.minimum(listed, 2 - ruled_out)
 
-    def derive(self, condition: Condition) -> None:
+    def derive(self, condition: conditions.Condition) -> None:
         """Turn the condition into a leaf, by adding an input whose codes are its three truths.
 
         It then adds only a factor of 3 to the size of its group, however many inputs it read before. That takes one table if they have
@@ -270,27 +243,27 @@ class InputScope:
             return
         inputs = tuple(sorted(self.reads(condition)))
         if len(inputs) == 1 or self.size(inputs) <= DERIVED_MAX:
-            step_index = self._add_input(TableCodes(inputs, self.strides(inputs), self.table(condition, inputs)), 3)
-        elif isinstance(condition, InMatrix):
+            step_index = self._add_input(lookup_steps.TableCodes(inputs, self.strides(inputs), self.table(condition, inputs)), 3)
+        elif isinstance(condition, conditions.InMatrix):
             step_index = self._derive_large_matrix(self.matrices[condition.matrix], inputs)
-        elif isinstance(condition, Not):
+        elif isinstance(condition, conditions.Not):
             self.derive(condition.part)
             inner, truths = self._derived_leaf(condition.part)
-            step_index = self._add_input(TableCodes((inner,), (1,), 2 - truths), 3)
+            step_index = self._add_input(lookup_steps.TableCodes((inner,), (1,), 2 - truths), 3)
         else:
-            assert isinstance(condition, All | Any)
+            assert isinstance(condition, conditions.All | conditions.Any)
             step_index = self._derive_in_batches(condition)
         self._leaves[condition] = (step_index, _IDENTITY)
         self._reads.clear()  # Each condition that contains this one now reads other inputs.
 
-    def _derived_leaf(self, condition: Condition) -> tuple[int, Truths]:
+    def _derived_leaf(self, condition: conditions.Condition) -> tuple[int, Truths]:
         leaf = self.leaf(condition)
         assert leaf is not None  # `derive` has made it one.
         return leaf
 
-    def _derive_in_batches(self, condition: All | Any) -> int:
+    def _derive_in_batches(self, condition: conditions.All | conditions.Any) -> int:
         """Return the input for a large "and" or "or": each batch of its parts gets a table, and their results are joined."""
-        batches: list[list[Condition]] = []
+        batches: list[list[conditions.Condition]] = []
         for part in condition.parts:
             if len(self.reads(part)) > 1 and self.size(self.reads(part)) > DERIVED_MAX:
                 self.derive(part)
@@ -305,17 +278,17 @@ class InputScope:
             self.derive(combined)
             input_index, _ = self._derived_leaf(combined)
             inputs.append(input_index)
-        return self._add_input(JoinCodes(tuple(inputs), isinstance(condition, All)), 3)
+        return self._add_input(lookup_steps.JoinCodes(tuple(inputs), isinstance(condition, conditions.All)), 3)
 
-    def _derive_large_matrix(self, matrix: Matrix, inputs: tuple[int, ...]) -> int:
+    def _derive_large_matrix(self, matrix: conditions.Matrix, inputs: tuple[int, ...]) -> int:
         """Return the input for a matrix of which the dense table would be too large: "a row lists it" and "no row rules it out"."""
         listed = self._derive_any_row([row for row in matrix.rows if row.listed], inputs)
         ruled_out = self._derive_any_row([row for row in matrix.rows if not row.listed], inputs)
         # The formula of `_matrix_truths`, for the 3 * 3 combinations of these two truths.
         is_listed, is_not_ruled_out = np.meshgrid(np.maximum(_IDENTITY, int(matrix.unlisted)), 2 - _IDENTITY, indexing="ij")
-        return self._add_input(TableCodes((listed, ruled_out), (3, 1), np.minimum(is_listed, is_not_ruled_out).ravel()), 3)
+        return self._add_input(lookup_steps.TableCodes((listed, ruled_out), (3, 1), np.minimum(is_listed, is_not_ruled_out).ravel()), 3)
 
-    def _derive_any_row(self, rows: list[Row], inputs: tuple[int, ...]) -> int:
+    def _derive_any_row(self, rows: list[conditions.Row], inputs: tuple[int, ...]) -> int:
         """Return the input for "any of these rows of a matrix matches", read column by column.
 
         After each column, a *state* has two bits for each row: its cells so far are not false, and they are true. One table for each column
@@ -323,7 +296,7 @@ class InputScope:
         too many states, the rows are split in half; eight rows have at most 3 ** 8 states.
         """
         if not rows:
-            return self._add_input(TableCodes(inputs[:1], (1,), np.zeros(self.sizes[inputs[0]], np.uint8)), 3)
+            return self._add_input(lookup_steps.TableCodes(inputs[:1], (1,), np.zeros(self.sizes[inputs[0]], np.uint8)), 3)
         # `states` has a line of bytes for each distinct state, with four rows of the matrix to a byte.
         states = np.full((1, (len(rows) + 3) // 4), 255, np.uint8)  # At first, every row is true.
         state_input = None  # The input that holds the state after the previous column.
@@ -337,18 +310,18 @@ class InputScope:
             distinct_states, state_numbers = np.unique(as_bytes, return_inverse=True)
             if len(distinct_states) > STATES_MAX and len(rows) > 8:
                 halves = rows[: len(rows) // 2], rows[len(rows) // 2 :]
-                return self._add_input(JoinCodes(tuple(self._derive_any_row(half, inputs) for half in halves), least=False), 3)
+                return self._add_input(lookup_steps.JoinCodes(tuple(self._derive_any_row(half, inputs) for half in halves), least=False), 3)
             states = distinct_states.view(np.uint8).reshape(len(distinct_states), states.shape[1])
             step_inputs, strides = ((column,), (1,)) if state_input is None else ((state_input, column), (size, 1))
             table = state_numbers.reshape(-1).astype(smallest_type(len(states)))
-            state_input = self._add_input(TableCodes(step_inputs, strides, table), len(states))
+            state_input = self._add_input(lookup_steps.TableCodes(step_inputs, strides, table), len(states))
         assert state_input is not None
         # The truth of a final state: 1 if any row is not false (the even bits), plus 1 if any is true (the odd bits).
         flags = np.unpackbits(states, axis=1)[:, : 2 * len(rows)]
         truths = flags[:, 0::2].max(axis=1, initial=0) + flags[:, 1::2].max(axis=1, initial=0)
-        return self._add_input(TableCodes((state_input,), (1,), truths.astype(np.uint8)), 3)
+        return self._add_input(lookup_steps.TableCodes((state_input,), (1,), truths.astype(np.uint8)), 3)
 
-    def _cell_bits(self, rows: list[Row], column: int, size: int) -> NDArray[np.uint8]:
+    def _cell_bits(self, rows: list[conditions.Row], column: int, size: int) -> NDArray[np.uint8]:
         """Return the truth of one column's cells for each of its codes, as two bits per row: not false, and true."""
         flags = np.ones((size, 2 * len(rows)), np.uint8)
         for row_index, row in enumerate(rows):
@@ -374,15 +347,15 @@ def _truth_of_count(operator: str, bound: int, code: int, bounds: tuple[int, ...
     bounds_reached, complete = divmod(code, 2)
     # All counts with this code compare alike, so any will do; -1 stands for those below the first bound.
     sample_count = bounds[bounds_reached - 1] if bounds_reached else -1
-    holds_as_listed = compare(operator, sample_count, bound)
+    holds_as_listed = conditions.compare(operator, sample_count, bound)
     # An incomplete list may have any number of further items.
-    holds_with_more = holds_as_listed if complete else compare(operator, bound + 1, bound)
+    holds_with_more = holds_as_listed if complete else conditions.compare(operator, bound + 1, bound)
     if holds_as_listed is not holds_with_more:
         return CODE_UNKNOWN
     return CODE_TRUE if holds_as_listed else CODE_FALSE
 
 
-def compile_layer(scope: InputScope, formulas: Mapping[int, Formula], words: int) -> LookupLayer:
+def compile_layer(scope: InputScope, formulas: Mapping[int, Formula], words: int) -> lookup_steps.LookupLayer:
     """Return the tables of formulas by the number of their bit; `words` is how many 64-bit words hold all bits."""
     parts = list(dict.fromkeys(part for formula in formulas.values() for part, _ in formula.parts))
     # An entry takes 16 bytes for each word: 8 for "not false" and 8 for "true".
@@ -391,7 +364,7 @@ def compile_layer(scope: InputScope, formulas: Mapping[int, Formula], words: int
     groups = _pack_groups(scope, clusters, combinations_max)
     group_of_input = {input_index: group_index for group_index, group in enumerate(groups) for input_index in group}
     # The parts by group, and then by their formula's bit. Those that read no input are under `None`.
-    by_group: dict[int | None, dict[int, list[tuple[Condition, bool]]]] = {}
+    by_group: dict[int | None, dict[int, list[tuple[conditions.Condition, bool]]]] = {}
     for bit, formula in formulas.items():
         for part, wanted_truth in formula.parts:
             reads = scope.reads(part)
@@ -399,13 +372,13 @@ def compile_layer(scope: InputScope, formulas: Mapping[int, Formula], words: int
             by_group.setdefault(group_index, {}).setdefault(bit, []).append((part, wanted_truth))
     constant = _fill_group_table(scope, by_group.pop(None, {}), (), words)[0]
     group_tables = [
-        GroupTable(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(group_index, {}), inputs, words))
+        lookup_steps.GroupTable(inputs, scope.strides(inputs), _fill_group_table(scope, by_group.get(group_index, {}), inputs, words))
         for group_index, inputs in enumerate(groups)
     ]
-    return LookupLayer(steps=tuple(scope.steps), groups=tuple(group_tables), words=words, constant=constant)
+    return lookup_steps.LookupLayer(steps=tuple(scope.steps), groups=tuple(group_tables), words=words, constant=constant)
 
 
-def _find_clusters(scope: InputScope, parts: list[Condition], limit: int) -> list[frozenset[int]]:
+def _find_clusters(scope: InputScope, parts: list[conditions.Condition], limit: int) -> list[frozenset[int]]:
     """Return the sets of inputs that must share a group. A part that would make its set too large becomes an input.
 
     If one part reads the inputs 0 and 1, another 1 and 2, and a third only 3, the clusters are {0, 1, 2} and {3}. If 0, 1 and 2 have more
@@ -444,11 +417,11 @@ def _pack_groups(scope: InputScope, clusters: list[frozenset[int]], limit: int) 
 
 
 def _fill_group_table(
-    scope: InputScope, by_bit: Mapping[int, list[tuple[Condition, bool]]], inputs: tuple[int, ...], words: int
+    scope: InputScope, by_bit: Mapping[int, list[tuple[conditions.Condition, bool]]], inputs: tuple[int, ...], words: int
 ) -> NDArray[np.uint64]:
     """Return the "not false" and the "true" words for every combination of the codes of `inputs`. All bits start as 1."""
     size = scope.size(inputs)
-    tables: dict[tuple[Condition, bool], Truths] = {}
+    tables: dict[tuple[conditions.Condition, bool], Truths] = {}
     # The axes: not false or true, the byte within the words, and the combination of codes.
     octets = np.full((2, 8 * words, size), 0xFF, np.uint8)
     for bit, parts in by_bit.items():

@@ -33,16 +33,7 @@ from supportable.fleet.judging import (
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, is_workbook, open_output
 from supportable.fleet.output.workbook import Sheets, open_workbook
-from supportable.fleet.planning import schedule
-from supportable.fleet.planning.configuration_plans import (
-    ENDS_EARLY,
-    NOT_COVERED_OUTCOME,
-    NOT_SEARCHED,
-    NOTHING_TO_DO,
-    TOO_OLD,
-    ConfigurationPlan,
-    with_urgent_work,
-)
+from supportable.fleet.planning import configuration_plans, schedule
 from supportable.fleet.planning.configurations import FactCodes
 from supportable.fleet.planning.processes import plan_on_all_cores
 from supportable.fleet.planning.results import OUTCOMES, TARGET_STATUSES, FleetPlan, count_outcomes, list_blockers, rank_changes
@@ -160,8 +151,8 @@ def _plan_rows(
             fields_needed_first=_count_deployments(configurations, lambda plan: plan.fields_needed_first),
             jobs=schedule.list_jobs(configurations),
             work=work,
-            without_work=by_outcome[NOTHING_TO_DO],
-            without_search={outcome: by_outcome[outcome] for outcome in (ENDS_EARLY, TOO_OLD)},
+            without_work=by_outcome[configuration_plans.NOTHING_TO_DO],
+            without_search={outcome: by_outcome[outcome] for outcome in (configuration_plans.ENDS_EARLY, configuration_plans.TOO_OLD)},
             questions=_count_deployments(configurations, lambda plan: plan.questions),
             early_ends=_count_deployments(configurations, lambda plan: plan.early_ends),
             offers=_count_deployments(configurations, lambda plan: plan.offers),
@@ -175,7 +166,7 @@ def _plan_rows(
         )
 
 
-def _list_planned(buffer: JudgedRows, plans: Sequence[ConfigurationPlan]) -> Iterator[PlannedSystem]:
+def _list_planned(buffer: JudgedRows, plans: Sequence[configuration_plans.ConfigurationPlan]) -> Iterator[PlannedSystem]:
     for _, rows in buffer.read():
         for row in rows.to_pylist():
             plan = None if row["configuration"] is None else plans[row["configuration"]]
@@ -200,7 +191,7 @@ def _start_answers(question: FleetQuestion, request: Request, cache: Path | None
 
 
 def _count_deployments(
-    configurations: Sequence[schedule.Configuration], texts_of: Callable[[ConfigurationPlan], Iterable[str]]
+    configurations: Sequence[schedule.Configuration], texts_of: Callable[[configuration_plans.ConfigurationPlan], Iterable[str]]
 ) -> tuple[tuple[str, int], ...]:
     """Count the deployments whose plan has each text."""
     return schedule.count_systems_by_text((texts_of(configuration.plan), configuration.deployments) for configuration in configurations)
@@ -229,7 +220,7 @@ def _group_rows(
 
 def _make_plans(
     planning: Planning, grouping: Any, collector: AnswerCollector | None, answer_indices: Mapping[int | None, int], on_progress: Progress
-) -> list[ConfigurationPlan]:
+) -> list[configuration_plans.ConfigurationPlan]:
     """Return the plan for each configuration. The limit leaves out the rarest, so it affects few deployments."""
 
     def find_answer(number: int) -> Answer | None:
@@ -239,23 +230,27 @@ def _make_plans(
     numbers = range(len(grouping.counts))
     most_common = sorted(numbers, key=lambda number: (-grouping.counts[number], grouping.keys[number]))[:CONFIGURATIONS_MAX]
     plans = plan_on_all_cores(planning, {number: grouping.deployments[number] for number in most_common}, find_answer, on_progress)
-    unplanned = ConfigurationPlan(NOT_SEARCHED)
-    return [plans.get(number) or with_urgent_work(unplanned, find_answer(number), planning.until) for number in numbers]
+    unplanned = configuration_plans.ConfigurationPlan(configuration_plans.NOT_SEARCHED)
+    return [plans.get(number) or configuration_plans.with_urgent_work(unplanned, find_answer(number), planning.until) for number in numbers]
 
 
-def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:
+def _add_answers_and_plans(rows: Any, plans: list[configuration_plans.ConfigurationPlan], answers: Sequence[Answer], today: str) -> Any:
     """Add answers and plans to the rows. Without `answers`, the status is the one from which the plan started."""
 
     from supportable.fleet.engines.levels import PLAN_SCHEMA
 
     records = rows.to_pylist()
     for row in records:
-        plan = plans[row["configuration"]] if row["configuration"] is not None else ConfigurationPlan(NOT_COVERED_OUTCOME)
+        plan = (
+            plans[row["configuration"]]
+            if row["configuration"] is not None
+            else configuration_plans.ConfigurationPlan(configuration_plans.NOT_COVERED_OUTCOME)
+        )
         row["status"] = plan.status
         if answers:
             answer = answers[row[_ANSWER_INDEX]]
             row.update(status=answer.status, headline=answer.headline, conditions=list(answer.conditions))
-            if plan.outcome != NOTHING_TO_DO:
+            if plan.outcome != configuration_plans.NOTHING_TO_DO:
                 row["due"] = {Group.ACT_NOW: today, Group.ENDS_SOON: answer.until}.get(answer.group)
         if plan.outcome in OUTCOMES:
             row["proven"] = plan.proven
@@ -275,7 +270,7 @@ def _add_answers_and_plans(rows: Any, plans: list[ConfigurationPlan], answers: S
     return pyarrow.Table.from_pylist(records, PLAN_SCHEMA)
 
 
-def _describe_steps(plan: ConfigurationPlan, nodes: Sequence[str]) -> Iterator[str]:
+def _describe_steps(plan: configuration_plans.ConfigurationPlan, nodes: Sequence[str]) -> Iterator[str]:
     for task in plan.tasks:
         when = f"by {task.by}" if task.by else "now"
         for text in (*task.checks, *(step.title for step in task.steps)):

@@ -16,16 +16,7 @@ from typing import Any
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.single_values import explain_ambiguous_number
 from supportable.facts.dates import add_days
-from supportable.fleet.answered import (
-    KEYS_MAX,
-    STRICT_VERDICTS,
-    EndOfSupport,
-    FleetAnswers,
-    NameCounts,
-    ProblemCount,
-    SharedHostUpgrade,
-    life_cycle_warnings,
-)
+from supportable.fleet import answered
 from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED
 from supportable.fleet.results import ChangeDate, FleetCheck, FleetForecast
 from supportable.fleet.statement import describe_first_ends
@@ -50,7 +41,7 @@ def check_headline(result: FleetCheck) -> str:
     return _write_urgency_headline(result.answers, result.report)
 
 
-def _write_urgency_headline(answers: FleetAnswers, report: Any) -> str:
+def _write_urgency_headline(answers: answered.FleetAnswers, report: Any) -> str:
     accepted = sum(system.is_accepted for system in answers.listed)
     return write_headline(answers.urgency, accepted=accepted, is_partial=bool(report.left_out), undated=answers.unknown_only_for_software)
 
@@ -70,14 +61,14 @@ def _write_strict_headline(result: FleetCheck) -> str:
     return ", ".join(parts) + (", if extended support is ignored." if result.unanswered else ".")
 
 
-def describe_answers(answers: FleetAnswers | None, report: Any) -> list[str]:
+def describe_answers(answers: answered.FleetAnswers | None, report: Any) -> list[str]:
     """Return the fleet's headline and the count of its systems by group, unless nothing is known about them."""
     if answers is None or (describe_no_release(report) is not None and not _has_problems(answers)):
         return []
     return [_write_urgency_headline(answers, report), describe_urgency(answers.urgency, undated=answers.unknown_only_for_software)]
 
 
-def describe_end_counts(answers: FleetAnswers | None) -> list[str]:
+def describe_end_counts(answers: answered.FleetAnswers | None) -> list[str]:
     """Return a sentence on the systems whose products have ended or end within a year, if there are any."""
     return describe_first_ends(answers.first_ends) if answers else []
 
@@ -97,7 +88,7 @@ def describe_missing_releases(report: Any) -> Iterator[str]:
         yield f"No release was found for {many(report.without_release)}."
 
 
-def _has_problems(answers: FleetAnswers | None) -> bool:
+def _has_problems(answers: answered.FleetAnswers | None) -> bool:
     return answers is not None and bool(answers.problems)
 
 
@@ -120,8 +111,8 @@ def _describe_next_loss(result: FleetForecast) -> str:
 def _list_forecast_caveats(result: FleetForecast) -> Iterator[str]:
     yield from result.report.omissions
     if result.answers is None and result.report.deployments:
-        yield STRICT_VERDICTS
-    yield from life_cycle_warnings(result.answers, result.first)
+        yield answered.STRICT_VERDICTS
+    yield from answered.life_cycle_warnings(result.answers, result.first)
 
 
 def drops_without_end_of_support(result: FleetForecast) -> list[tuple[str, ChangeDate]]:
@@ -141,12 +132,12 @@ def describe_drop(issuer: str, change_date: ChangeDate) -> str:
     return f"From {day_in_words(change_date.day)}: a requirement of {issuer_name(issuer)} is no longer met"
 
 
-def describe_problem(problem: ProblemCount) -> str:
+def describe_problem(problem: answered.ProblemCount) -> str:
     """Describe a problem, including the purchase that would resolve it."""
     return f"{problem.text.rstrip('.')}, unless {problem.unless}." if problem.unless else problem.text
 
 
-def describe_fixes(problem: ProblemCount, shown: int = _FIXES_SHOWN) -> list[str]:
+def describe_fixes(problem: answered.ProblemCount, shown: int = _FIXES_SHOWN) -> list[str]:
     """Return the fix of a problem. Where that depends on the system, return the most common ones with their systems."""
     if len(problem.fixes) < 2:
         return [fix.text for fix in problem.fixes] or list(filter(None, [problem.fix]))
@@ -156,7 +147,7 @@ def describe_fixes(problem: ProblemCount, shown: int = _FIXES_SHOWN) -> list[str
     return sentences
 
 
-def open_points(answers: FleetAnswers) -> list[tuple[str, NameCounts]]:
+def open_points(answers: answered.FleetAnswers) -> list[tuple[str, answered.NameCounts]]:
     """Return the non-empty lists of questions, uncovered parts and assumptions, each with its heading."""
     sections = (
         ("Open questions", answers.questions),
@@ -167,10 +158,10 @@ def open_points(answers: FleetAnswers) -> list[tuple[str, NameCounts]]:
     return [section for section in sections if section[1]]
 
 
-def describe_loss_of_support(loss: EndOfSupport, answers: FleetAnswers | None = None) -> str:
+def describe_loss_of_support(loss: answered.EndOfSupport, answers: answered.FleetAnswers | None = None) -> str:
     """Describe an end of support and whom it affects. `answers` shows whether the groups are customers.
 
-    >>> describe_loss_of_support(EndOfSupport("2027-01-12", "Windows Server 2016 reaches end of support", 5, ()))
+    >>> describe_loss_of_support(answered.EndOfSupport("2027-01-12", "Windows Server 2016 reaches end of support", 5, ()))
     'Windows Server 2016 reaches end of support on 12 January 2027, affecting 5 systems'
     """
     if not loss.groups:
@@ -186,7 +177,7 @@ def describe_loss_of_support(loss: EndOfSupport, answers: FleetAnswers | None = 
     return f"{loss.text} on {day_in_words(loss.day)}, affecting {many(loss.deployments)}{customers}"
 
 
-def describe_owners(groups: NameCounts, shown: int = _GROUPS_SHOWN) -> str:
+def describe_owners(groups: answered.NameCounts, shown: int = _GROUPS_SHOWN) -> str:
     """List the largest groups of a label.
 
     >>> describe_owners((("Contoso", 2), ("Fabrikam", 1)))
@@ -196,7 +187,7 @@ def describe_owners(groups: NameCounts, shown: int = _GROUPS_SHOWN) -> str:
     return f"{listed}, and {many(len(groups) - shown, 'other')}" if len(groups) > shown else listed
 
 
-def name_owners(owners: NameCounts, systems: int) -> str:
+def name_owners(owners: answered.NameCounts, systems: int) -> str:
     """Name the owner of all these systems, or else list the largest owners with their counts.
 
     >>> name_owners((("Contoso", 2),), 2), name_owners((("Contoso", 2),), 3)
@@ -209,37 +200,37 @@ def name_owners(owners: NameCounts, systems: int) -> str:
     return describe_owners(owners)
 
 
-def describe_affected(affected: EndOfSupport | ProblemCount, owners_shown: int = _GROUPS_SHOWN) -> str:
+def describe_affected(affected: answered.EndOfSupport | answered.ProblemCount, owners_shown: int = _GROUPS_SHOWN) -> str:
     """Name the systems, and then their owners."""
     names = list_names(affected.keys, affected.deployments)
     noun = "owner" if len(affected.groups) == 1 else "owners"
     return f"{names}; {noun}: {describe_owners(affected.groups, owners_shown)}" if affected.groups else names
 
 
-def describe_hosts(share: SharedHostUpgrade) -> list[str]:
+def describe_hosts(share: answered.SharedHostUpgrade) -> list[str]:
     """Return a sentence on the hypervisor hosts and virtual machines (guests) that share an upgrade, if there are guests."""
     return [f"One task for all hosts on {share.release}, with {many(share.guests, 'guest')}."] if share.guests else []
 
 
-def describe_waiting(share: SharedHostUpgrade) -> list[str]:
+def describe_waiting(share: answered.SharedHostUpgrade) -> list[str]:
     """Return a sentence on the guests that wait for their hosts, if any do."""
     return [f"The upgrade of {many(share.waiting, 'guest')} must wait for it."] if share.waiting else []
 
 
-def say_to_wait(waiting: NameCounts, systems: int) -> Iterator[str]:
+def say_to_wait(waiting: answered.NameCounts, systems: int) -> Iterator[str]:
     """Yield a sentence for each release of the hosts that some of a task's systems wait for."""
     for release, count in waiting:
         opening = "The upgrade" if count == systems else f"For {number(count)} of them, the upgrade"
         yield f"{opening} must wait until the hosts have {release}."
 
 
-def name_hosts_and_guests(share: SharedHostUpgrade, owners: NameCounts) -> str:
+def name_hosts_and_guests(share: answered.SharedHostUpgrade, owners: answered.NameCounts) -> str:
     """Name the first hosts with their owners, and the first guests."""
     guests = f"Guests: {list_names(share.guest_keys, share.guests)}"
     if not share.hosts:
         return guests
     owner_names = f" ({joined([owner for owner, _ in owners[:_GROUPS_SHOWN]])})" if owners else ""
-    return f"Hosts: {list_names(share.host_keys[:KEYS_MAX], share.hosts)}{owner_names}. {guests}"
+    return f"Hosts: {list_names(share.host_keys[: answered.KEYS_MAX], share.hosts)}{owner_names}. {guests}"
 
 
 def describe_skipped_rows(report: Any) -> str | None:
@@ -271,7 +262,7 @@ def data_caveats(report: Any) -> Iterator[str]:
 def list_headline_caveats(result: FleetCheck) -> Iterator[str]:
     """Yield the sentences that follow the headline: what its counts leave out."""
     yield from result.report.omissions
-    yield from life_cycle_warnings(result.answers, result.as_of)
+    yield from answered.life_cycle_warnings(result.answers, result.as_of)
     no_release_note = describe_no_release(result.report)
     if no_release_note is not None and _has_problems(result.answers):
         yield no_release_note

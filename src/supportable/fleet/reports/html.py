@@ -19,10 +19,10 @@ from urllib.parse import urlsplit
 
 from supportable.answer.groups import URGENT, Group, time_left
 from supportable.evidence.names import issuer_name
-from supportable.fleet import results
+from supportable.fleet import results, statement
 from supportable.fleet.advised import split_advice
 from supportable.fleet.engines.answers import LISTED_MAX
-from supportable.fleet.reports import diff_words, summary
+from supportable.fleet.reports import diff_words, summary, words
 from supportable.fleet.reports.headline import (
     check_headline,
     data_caveats,
@@ -37,25 +37,6 @@ from supportable.fleet.reports.headline import (
     open_points,
 )
 from supportable.fleet.reports.pictures import curve
-from supportable.fleet.reports.words import (
-    CAUSE_LABELS,
-    CAUSES,
-    change_in_words,
-    describe_kind,
-    how_to_get,
-    next_drop,
-    round_causes,
-    total_causes,
-    turn_words,
-)
-from supportable.fleet.statement import (
-    COUNTING_NOTE,
-    ListedSystem,
-    count_listed,
-    describe_first_ends,
-    list_statement,
-    write_headline_of,
-)
 from supportable.fleet.workbooks.sheet_rows import list_sheet_rows
 from supportable.formatting.charts import BarSegment, bar
 from supportable.formatting.html import render_html_page
@@ -74,32 +55,32 @@ _TONES = {"full": "full", "limited": "limited", "unsupported": "unsupported", "u
 
 def _format_causes(shares: results.Shares) -> list[tuple[str, str]]:
     """Return the shares of a change by cause, with a typographic minus sign."""
-    return [(name, text.replace("-", "−")) for name, text in round_causes(shares)]
+    return [(name, text.replace("-", "−")) for name, text in words.round_causes(shares)]
 
 
 def _describe_causes(shares: results.Shares) -> str:
-    return "caused by " + ", ".join(f"{CAUSE_LABELS[name]} {text}" for name, text in _format_causes(shares))
+    return "caused by " + ", ".join(f"{words.CAUSE_LABELS[name]} {text}" for name, text in _format_causes(shares))
 
 
 _FILTERS: Mapping[str, Callable[..., Any]] = {
     **FILTERS,
-    "kind_of_move": lambda count, kind: describe_kind(kind, count),
-    "change_in_words": change_in_words,
-    "cause_label": CAUSE_LABELS.get,
-    "how_to_get": how_to_get,
+    "kind_of_move": lambda count, kind: words.describe_kind(kind, count),
+    "change_in_words": words.change_in_words,
+    "cause_label": words.CAUSE_LABELS.get,
+    "how_to_get": words.how_to_get,
     "causes": _format_causes,
-    "total_causes": total_causes,
+    "total_causes": words.total_causes,
     "causes_alt_text": _describe_causes,
-    "turn_words": turn_words,
-    "next_drop": next_drop,
+    "turn_words": words.turn_words,
+    "next_drop": words.next_drop,
     "vendor": issuer_name,
     "unbroken": summary.unbroken,
     "name_site": lambda address: urlsplit(address).hostname or address,
 }
 _STATEMENT_VALUES: Mapping[str, Any] = {
-    "describe_first_ends": describe_first_ends,
+    "describe_first_ends": statement.describe_first_ends,
     "by_section": lambda rows: [(section, list(section_rows)) for section, section_rows in groupby(rows, lambda row: row.entry.section)],
-    "counting": COUNTING_NOTE,
+    "counting": statement.COUNTING_NOTE,
     "listed_max": LISTED_MAX,
     "open_rows_max": 1_000,  # A browser lays out a closed section only when it is opened.
 }
@@ -138,12 +119,12 @@ def render_check(result: results.FleetCheck) -> str:
         missing=missing,
         below=[*notes_with_advice, *below],
         days=days_in_words(result.as_of, result.known),
-        statement_rows=list_statement(answers.listed if answers else ()),
+        statement_rows=statement.list_statement(answers.listed if answers else ()),
         **_STATEMENT_VALUES,
     )
 
 
-def render_statement(systems: Sequence[ListedSystem], as_of: str, notes: Sequence[str] = ()) -> str:
+def render_statement(systems: Sequence[statement.ListedSystem], as_of: str, notes: Sequence[str] = ()) -> str:
     """Render a page that can be sent to the owner of some systems: those that need attention, and the statement of all."""
     groups = Counter(system.answer.group for system in systems)
     to_attend = [system for system in list_sheet_rows(systems) if system.row.group is not Group.FINE]
@@ -154,12 +135,12 @@ def render_statement(systems: Sequence[ListedSystem], as_of: str, notes: Sequenc
         systems=systems,
         as_of=as_of,
         notes=notes,
-        headline=write_headline_of(systems),
+        headline=statement.write_headline_of(systems),
         urgency={group: groups[group] for group in Group},
         undated=sum(system.answer.certainty.is_unknown_only_for_software for system in systems),
         to_attend=sorted(to_attend, key=lambda system: system.urgency),
-        rows=list_statement(systems),
-        counts=count_listed(systems),
+        rows=statement.list_statement(systems),
+        counts=statement.count_listed(systems),
         dates_as_of=min(filter(None, (system.answer.policy_data.dates_as_of for system in systems)), default=""),
         reports=(),
         **_STATEMENT_VALUES,
@@ -254,7 +235,7 @@ def _larger_total(issuer_diff: results.IssuerDiff) -> int:
 def _bar_of_causes(shares: results.Shares) -> tuple[BarSegment, ...]:
     """Return the bar of causes. Negative shares are omitted, and the others fill the bar."""
     parts = [max(Fraction(0), part) for part in shares]
-    return bar(zip(CAUSES, parts, strict=True), sum(parts, Fraction(0)))
+    return bar(zip(words.CAUSES, parts, strict=True), sum(parts, Fraction(0)))
 
 
 def _clauses_by_kind(issuer_diff: results.IssuerDiff) -> Sequence[tuple[str, Any]]:

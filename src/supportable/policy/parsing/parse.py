@@ -29,6 +29,7 @@ from supportable.policy.engine.clauses import (
 from supportable.policy.engine.documents import Document
 from supportable.policy.engine.life_cycle_rules import is_life_cycle
 from supportable.policy.engine.templates import PLACEHOLDERS, unknown_placeholders
+from supportable.policy.parsing import parse_values, shapes
 from supportable.policy.parsing.parse_conditions import parse_condition
 from supportable.policy.parsing.parse_documents import DOCUMENT, PERIOD, parse_document, parse_effective
 from supportable.policy.parsing.parse_entries import table_entries
@@ -36,93 +37,75 @@ from supportable.policy.parsing.parse_examples import EXAMPLES, examples_of
 from supportable.policy.parsing.parse_fixes import BESIDE_FIX, parse_effects, parse_fixes_for
 from supportable.policy.parsing.parse_matrices import ParsedMatrices, parse_matrices
 from supportable.policy.parsing.parse_tiers import CASE_CONDITION_NAMES, TIER, parse_case_conditions, parse_tier
-from supportable.policy.parsing.parse_values import (
-    choice_of,
-    flag_of,
-    mapping_of,
-    optional_choice,
-    optional_text,
-    tables_of,
-    text_of,
-    text_or_empty,
-    text_pairs_of,
-    texts_of,
-)
-from supportable.policy.parsing.shapes import (
-    ANY_TEXT,
-    ANY_TEXTS,
-    CONDITION,
-    FLAG,
-    TEXT,
-    Keys,
-    Shape,
-    by_name,
-    choice,
-    described,
-    entries,
-    mapping,
-    required,
-    several,
-)
 from supportable.policy.tables.release_dates import DatedRelease
 
 WORDS_MAX = 12
 _PRECEDENCE_RULES = ("later-document", "narrower-subject", "supersedes")
 
-PACK_FILE: Keys = {
-    "pack": required(TEXT),
-    "issuer": required(TEXT),
-    "subject": required(TEXT),
-    "life_cycle": described(FLAG, "whether all its clauses give end-of-support dates"),
-    "release_pages": described(by_name(TEXT), "the issuer's page with the dates of each release"),
-    "revision": required(TEXT),
-    "tiers": required(described(entries(TIER), "best first")),
-    "documents": required(entries(DOCUMENT)),
+PACK_FILE: shapes.Keys = {
+    "pack": shapes.required(shapes.TEXT),
+    "issuer": shapes.required(shapes.TEXT),
+    "subject": shapes.required(shapes.TEXT),
+    "life_cycle": shapes.described(shapes.FLAG, "whether all its clauses give end-of-support dates"),
+    "release_pages": shapes.described(shapes.by_name(shapes.TEXT), "the issuer's page with the dates of each release"),
+    "revision": shapes.required(shapes.TEXT),
+    "tiers": shapes.required(shapes.described(shapes.entries(TIER), "best first")),
+    "documents": shapes.required(shapes.entries(DOCUMENT)),
 }
 """The keys of `pack.yaml`."""
 
-_YIELDS_TO: Keys = {"clause": required(TEXT), "rule": required(choice(_PRECEDENCE_RULES)), "why": required(TEXT)}
-_OFFER: Keys = {"name": required(TEXT), "lifts": ANY_TEXTS, "bought": required(CONDITION), "included": TEXT, "covers": TEXT}
-_PASSAGE: Keys = {"document": TEXT, "section": required(TEXT), "words": required(TEXT)}
-CLAUSE: Keys = {
-    "id": required(TEXT),
-    "kind": required(choice(KINDS)),
-    "applies": CONDITION,
-    "requires": CONDITION,
-    "caps": described(TEXT, "the tier that applies if the clause does not hold"),
-    "says": required(described(TEXT, "what the document says, in your own words")),
-    "why": ANY_TEXT,
-    "section": required(TEXT),
-    "words": required(described(TEXT, "at most twelve words of the document")),
-    "sentences": ANY_TEXTS,
-    "confidence": choice(CONFIDENCES),
-    "party": choice(PARTIES),
-    "modality": choice(MODALITIES),
-    "act": ANY_TEXT,
-    "layer": ANY_TEXT,
+_YIELDS_TO: shapes.Keys = {
+    "clause": shapes.required(shapes.TEXT),
+    "rule": shapes.required(shapes.choice(_PRECEDENCE_RULES)),
+    "why": shapes.required(shapes.TEXT),
+}
+_OFFER: shapes.Keys = {
+    "name": shapes.required(shapes.TEXT),
+    "lifts": shapes.ANY_TEXTS,
+    "bought": shapes.required(shapes.CONDITION),
+    "included": shapes.TEXT,
+    "covers": shapes.TEXT,
+}
+_PASSAGE: shapes.Keys = {"document": shapes.TEXT, "section": shapes.required(shapes.TEXT), "words": shapes.required(shapes.TEXT)}
+CLAUSE: shapes.Keys = {
+    "id": shapes.required(shapes.TEXT),
+    "kind": shapes.required(shapes.choice(KINDS)),
+    "applies": shapes.CONDITION,
+    "requires": shapes.CONDITION,
+    "caps": shapes.described(shapes.TEXT, "the tier that applies if the clause does not hold"),
+    "says": shapes.required(shapes.described(shapes.TEXT, "what the document says, in your own words")),
+    "why": shapes.ANY_TEXT,
+    "section": shapes.required(shapes.TEXT),
+    "words": shapes.required(shapes.described(shapes.TEXT, "at most twelve words of the document")),
+    "sentences": shapes.ANY_TEXTS,
+    "confidence": shapes.choice(CONFIDENCES),
+    "party": shapes.choice(PARTIES),
+    "modality": shapes.choice(MODALITIES),
+    "act": shapes.ANY_TEXT,
+    "layer": shapes.ANY_TEXT,
     "when": CASE_CONDITION_NAMES,
     "until": CASE_CONDITION_NAMES,
-    "documents": ANY_TEXTS,
-    "yields_to": entries(_YIELDS_TO),
-    "effective": mapping(PERIOD),
-    "examples": mapping(EXAMPLES),
-    "failed": described(TEXT, "the problem if the requirement fails, with placeholders for values"),
-    "fix": described(TEXT, "how to fix it, with commands where the platform's documents give them"),
-    "move": described(TEXT, "the beginning of a life cycle's fix, which the answer replaces with the releases to move to"),
+    "documents": shapes.ANY_TEXTS,
+    "yields_to": shapes.entries(_YIELDS_TO),
+    "effective": shapes.mapping(PERIOD),
+    "examples": shapes.mapping(EXAMPLES),
+    "failed": shapes.described(shapes.TEXT, "the problem if the requirement fails, with placeholders for values"),
+    "fix": shapes.described(shapes.TEXT, "how to fix it, with commands where the platform's documents give them"),
+    "move": shapes.described(shapes.TEXT, "the beginning of a life cycle's fix, which the answer replaces with the releases to move to"),
     **BESIDE_FIX,
-    "answers": ANY_TEXTS,
-    "offer": mapping(_OFFER),
-    "stance": described(choice(STANCES), "the label beside the rule in search results"),
-    "asked": described(ANY_TEXTS, "example questions that this clause answers, as users would ask them"),
-    "component": described(ANY_TEXTS, "the kinds of third-party component that it is about"),
-    "brief": described(TEXT, "what support will and will not do about such a component, in one line for the answer"),
-    "in_short": described(TEXT, "a shorter `says` of a duty or a statement, for the table of rulings"),
-    "act_aliases": ANY_TEXTS,
-    "level_words": described(TEXT, "a quotation that sets the level, where `words` does not"),
-    "evaluated_by": described(ANY_TEXTS, "the clauses that evaluate what this statement restates"),
-    "cannot_work": described(mapping(_PASSAGE), "the passage by which the product cannot work if the requirement fails"),
-    "our_reading": described(FLAG, "whether a duty is inferred rather than stated in its quotation"),
-    "life_cycle": described(FLAG, "whether it says when support for a release begins or ends"),
+    "answers": shapes.ANY_TEXTS,
+    "offer": shapes.mapping(_OFFER),
+    "stance": shapes.described(shapes.choice(STANCES), "the label beside the rule in search results"),
+    "asked": shapes.described(shapes.ANY_TEXTS, "example questions that this clause answers, as users would ask them"),
+    "component": shapes.described(shapes.ANY_TEXTS, "the kinds of third-party component that it is about"),
+    "brief": shapes.described(shapes.TEXT, "what support will and will not do about such a component, in one line for the answer"),
+    "in_short": shapes.described(shapes.TEXT, "a shorter `says` of a duty or a statement, for the table of rulings"),
+    "act_aliases": shapes.ANY_TEXTS,
+    "level_words": shapes.described(shapes.TEXT, "a quotation that sets the level, where `words` does not"),
+    "evaluated_by": shapes.described(shapes.ANY_TEXTS, "the clauses that evaluate what this statement restates"),
+    "cannot_work": shapes.described(shapes.mapping(_PASSAGE), "the passage by which the product cannot work if the requirement fails"),
+    "our_reading": shapes.described(shapes.FLAG, "whether a duty is inferred rather than stated in its quotation"),
+    "life_cycle": shapes.described(shapes.FLAG, "whether it says when support for a release begins or ends"),
 }
 NEEDED_BY_KIND = {
     "requirement": ("requires", "caps"),
@@ -133,12 +116,12 @@ NEEDED_BY_KIND = {
 }
 """The further keys that a clause of each kind must have."""
 
-_NO_RULE: Keys = {"sentence": required(TEXT), "reason": required(TEXT)}
-CLAUSE_FILE: Keys = {
-    "document": required(TEXT),
-    "applies": described(CONDITION, "what the whole document is about; the clauses add to it"),
-    "clauses": required(several(Shape({"$ref": "#/$defs/clause"}))),
-    "no_rule": described(entries(_NO_RULE), "the sentences that contain no rule, each with the reason"),
+_NO_RULE: shapes.Keys = {"sentence": shapes.required(shapes.TEXT), "reason": shapes.required(shapes.TEXT)}
+CLAUSE_FILE: shapes.Keys = {
+    "document": shapes.required(shapes.TEXT),
+    "applies": shapes.described(shapes.CONDITION, "what the whole document is about; the clauses add to it"),
+    "clauses": shapes.required(shapes.several(shapes.Shape({"$ref": "#/$defs/clause"}))),
+    "no_rule": shapes.described(shapes.entries(_NO_RULE), "the sentences that contain no rule, each with the reason"),
 }
 
 
@@ -154,8 +137,8 @@ def parse_pack(
         problems.add("a pack file must be a mapping", head.place, "start with `pack: NAME`")
         return None
     check_keys(head, PACK_FILE, problems)
-    tiers = tuple(parse_tier(entry, problems) for entry in tables_of(head, "tiers", problems))
-    documents = tuple(parse_document(entry, problems) for entry in tables_of(head, "documents", problems))
+    tiers = tuple(parse_tier(entry, problems) for entry in parse_values.tables_of(head, "tiers", problems))
+    documents = tuple(parse_document(entry, problems) for entry in parse_values.tables_of(head, "documents", problems))
     known_documents = {document.id: document for document in documents}
     tables = parse_matrices(matrix_files, releases, problems)
     is_life_cycle_pack = _is_life_cycle(head, problems)
@@ -168,10 +151,10 @@ def parse_pack(
     if is_life_cycle_pack:
         clauses = [clause._replace(life_cycle=True) for clause in clauses]
     return Pack(
-        id=text_of(head, "pack", problems),
-        issuer=text_of(head, "issuer", problems),
-        subject=text_of(head, "subject", problems),
-        revision=text_of(head, "revision", problems),
+        id=parse_values.text_of(head, "pack", problems),
+        issuer=parse_values.text_of(head, "issuer", problems),
+        subject=parse_values.text_of(head, "subject", problems),
+        revision=parse_values.text_of(head, "revision", problems),
         tiers=tiers,
         documents=documents,
         clauses=tuple(clauses),
@@ -180,15 +163,15 @@ def parse_pack(
         row_sentences=tables.sentences,
         no_rules=tuple(no_rules),
         life_cycle=is_life_cycle_pack,
-        release_pages=text_pairs_of(head, "release_pages", problems),
+        release_pages=parse_values.text_pairs_of(head, "release_pages", problems),
     )
 
 
 def _is_life_cycle(head: YamlMapping, problems: Problems) -> bool:
     if head.get("life_cycle") is None:
         # Packs that were written before the key existed say so in their subject.
-        return "life cycle" in text_or_empty(head, "subject").casefold()
-    return flag_of(head, "life_cycle", problems)
+        return "life cycle" in parse_values.text_or_empty(head, "subject").casefold()
+    return parse_values.flag_of(head, "life_cycle", problems)
 
 
 def _parse_clause_file(
@@ -199,77 +182,79 @@ def _parse_clause_file(
         problems.add("a clause file must be a mapping", file.place, "start with `document: NAME`")
         return [], []
     check_keys(file, CLAUSE_FILE, problems)
-    document = text_of(file, "document", problems)
+    document = parse_values.text_of(file, "document", problems)
     if document and document not in documents:
         problems.add(f"unknown document `{document}`", file.place, typo_hint(document, documents, "documents are defined in `pack.yaml`"))
     confidence = documents[document].confidence if document in documents else "full"
     document_scope = _parse_optional_condition(file, "applies", problems)
     clauses = []
-    for entry in tables_of(file, "clauses", problems):
+    for entry in parse_values.tables_of(file, "clauses", problems):
         clause = _parse_clause(entry, document, confidence, document_scope, problems)
         if entry.get("life_cycle") is None:
             clause = clause._replace(life_cycle=is_life_cycle(clause, tables.matrices, tables.life_cycles))
         clauses.append(clause)
     no_rules = []
     for entry in table_entries(file, "no_rule", _NO_RULE, problems):
-        no_rules.append(NoRule(document, text_of(entry, "sentence", problems), text_of(entry, "reason", problems)))
+        no_rules.append(
+            NoRule(document, parse_values.text_of(entry, "sentence", problems), parse_values.text_of(entry, "reason", problems))
+        )
     return clauses, no_rules
 
 
 def _parse_clause(entry: YamlMapping, document: str, confidence: str, document_scope: Condition | None, problems: Problems) -> Clause:
     check_keys(entry, CLAUSE, problems)
-    kind = choice_of(entry, "kind", KINDS, problems)
+    kind = parse_values.choice_of(entry, "kind", KINDS, problems)
     for key in NEEDED_BY_KIND.get(kind, ()):
         if entry.get(key) is None:
             problems.add(f"a {kind} needs `{key}`", entry.place, f"add `{key}:` to this clause")
-    words = short_quotation(entry, "words", text_of(entry, "words", problems), problems)
-    level_words = short_quotation(entry, "level_words", text_or_empty(entry, "level_words"), problems)
+    words = short_quotation(entry, "words", parse_values.text_of(entry, "words", problems), problems)
+    level_words = short_quotation(entry, "level_words", parse_values.text_or_empty(entry, "level_words"), problems)
     applies = _parse_applies(entry, document_scope, problems)
     effects = parse_effects(entry, problems)
     return Clause(
-        id=text_of(entry, "id", problems),
+        id=parse_values.text_of(entry, "id", problems),
         kind=kind,
         applies=applies,
         requires=_parse_optional_condition(entry, "requires", problems),
-        caps=optional_text(entry, "caps"),
-        says=text_of(entry, "says", problems),
-        why=text_or_empty(entry, "why"),
+        caps=parse_values.optional_text(entry, "caps"),
+        says=parse_values.text_of(entry, "says", problems),
+        why=parse_values.text_or_empty(entry, "why"),
         citation=Citation(
             document=document,
-            section=text_of(entry, "section", problems),
+            section=parse_values.text_of(entry, "section", problems),
             words=words,
-            sentences=tuple(texts_of(entry, "sentences", problems)),
+            sentences=tuple(parse_values.texts_of(entry, "sentences", problems)),
         ),
-        confidence=optional_choice(entry, "confidence", CONFIDENCES, problems, default=confidence),
+        confidence=parse_values.optional_choice(entry, "confidence", CONFIDENCES, problems, default=confidence),
         place=entry.place,
-        party=optional_choice(entry, "party", PARTIES, problems),
-        modality=optional_choice(entry, "modality", MODALITIES, problems),
-        act=text_or_empty(entry, "act"),
-        layer=text_or_empty(entry, "layer"),
+        party=parse_values.optional_choice(entry, "party", PARTIES, problems),
+        modality=parse_values.optional_choice(entry, "modality", MODALITIES, problems),
+        act=parse_values.text_or_empty(entry, "act"),
+        layer=parse_values.text_or_empty(entry, "layer"),
         when=parse_case_conditions(entry, "when", problems),
         until=parse_case_conditions(entry, "until", problems),
-        documents=tuple(texts_of(entry, "documents", problems)),
+        documents=tuple(parse_values.texts_of(entry, "documents", problems)),
         yields_to=tuple(_parse_yields_to(table, problems) for table in table_entries(entry, "yields_to", _YIELDS_TO, problems)),
         examples=examples_of(entry, problems),
         dates=parse_effective(entry, problems),
         failed=template_of(entry, "failed", problems),
-        fix=" ".join(filter(None, (optional_text(entry, "move"), template_of(entry, "fix", problems)))),
-        move=text_or_empty(entry, "move"),
+        fix=" ".join(filter(None, (parse_values.optional_text(entry, "move"), template_of(entry, "fix", problems)))),
+        move=parse_values.text_or_empty(entry, "move"),
         effects=effects,
         fix_for=parse_fixes_for(entry, effects, problems),
-        answers=tuple(texts_of(entry, "answers", problems)),
+        answers=tuple(parse_values.texts_of(entry, "answers", problems)),
         offer=_parse_offer(entry, problems),
-        stance=optional_choice(entry, "stance", STANCES, problems),
-        asked=tuple(texts_of(entry, "asked", problems)),
-        components=tuple(texts_of(entry, "component", problems)),
-        in_short=text_or_empty(entry, "in_short"),
-        brief=text_or_empty(entry, "brief"),
-        act_aliases=tuple(texts_of(entry, "act_aliases", problems)),
+        stance=parse_values.optional_choice(entry, "stance", STANCES, problems),
+        asked=tuple(parse_values.texts_of(entry, "asked", problems)),
+        components=tuple(parse_values.texts_of(entry, "component", problems)),
+        in_short=parse_values.text_or_empty(entry, "in_short"),
+        brief=parse_values.text_or_empty(entry, "brief"),
+        act_aliases=tuple(parse_values.texts_of(entry, "act_aliases", problems)),
         level_words=level_words,
-        evaluated_by=tuple(texts_of(entry, "evaluated_by", problems)),
+        evaluated_by=tuple(parse_values.texts_of(entry, "evaluated_by", problems)),
         cannot_work=_parse_cannot_work(entry, document, problems),
-        our_reading=flag_of(entry, "our_reading", problems),
-        life_cycle=flag_of(entry, "life_cycle", problems),
+        our_reading=parse_values.flag_of(entry, "our_reading", problems),
+        life_cycle=parse_values.flag_of(entry, "life_cycle", problems),
     )
 
 
@@ -298,12 +283,12 @@ def short_quotation(entry: YamlMapping, key: str, words: str, problems: Problems
 
 def _parse_cannot_work(entry: YamlMapping, document: str, problems: Problems) -> Citation | None:
     """Parse `cannot_work: {document, section, words}`; the document defaults to the clause's own."""
-    passage = mapping_of(entry, "cannot_work", problems)
+    passage = parse_values.mapping_of(entry, "cannot_work", problems)
     if passage is None:
         return None
     check_keys(passage, _PASSAGE, problems)
-    words = short_quotation(passage, "words", text_of(passage, "words", problems), problems)
-    return Citation(optional_text(passage, "document") or document, text_of(passage, "section", problems), words)
+    words = short_quotation(passage, "words", parse_values.text_of(passage, "words", problems), problems)
+    return Citation(parse_values.optional_text(passage, "document") or document, parse_values.text_of(passage, "section", problems), words)
 
 
 def _parse_offer(entry: YamlMapping, problems: Problems) -> Offer | None:
@@ -319,14 +304,16 @@ def _parse_offer(entry: YamlMapping, problems: Problems) -> Offer | None:
     if bought is None:
         problems.add("`bought` is missing", offer.place, "write the condition: `bought: {FIELD: VALUE}`")
     condition = parse_condition(bought, problems) if bought is not None else Always(UNKNOWN)
-    name, lifts = text_of(offer, "name", problems), tuple(texts_of(offer, "lifts", problems))
-    covers = optional_text(offer, "covers")
-    return Offer(name, lifts, condition, included=text_or_empty(offer, "included"), covers="" if covers == "unknown" else covers)
+    name, lifts = parse_values.text_of(offer, "name", problems), tuple(parse_values.texts_of(offer, "lifts", problems))
+    covers = parse_values.optional_text(offer, "covers")
+    return Offer(
+        name, lifts, condition, included=parse_values.text_or_empty(offer, "included"), covers="" if covers == "unknown" else covers
+    )
 
 
 def template_of(entry: YamlMapping, key: str, problems: Problems, *, also: tuple[str, ...] = ()) -> str:
     """Return a sentence template, reporting unknown placeholders. `also` are those that the caller fills in, with their braces."""
-    text = text_or_empty(entry, key)
+    text = parse_values.text_or_empty(entry, key)
     for placeholder in unknown_placeholders(text):
         if f"{{{placeholder}}}" in also:
             continue
@@ -336,5 +323,5 @@ def template_of(entry: YamlMapping, key: str, problems: Problems, *, also: tuple
 
 
 def _parse_yields_to(entry: YamlMapping, problems: Problems) -> YieldsTo:
-    rule = choice_of(entry, "rule", _PRECEDENCE_RULES, problems)
-    return YieldsTo(text_of(entry, "clause", problems), rule, text_of(entry, "why", problems))
+    rule = parse_values.choice_of(entry, "rule", _PRECEDENCE_RULES, problems)
+    return YieldsTo(parse_values.text_of(entry, "clause", problems), rule, parse_values.text_of(entry, "why", problems))

@@ -5,24 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 from functools import partial
 
-from supportable.facts.conditions import (
-    OPERATORS,
-    PARITIES,
-    All,
-    Always,
-    Any,
-    Condition,
-    Count,
-    Every,
-    InMatrix,
-    Is,
-    Not,
-    Order,
-    Present,
-    Same,
-    Some,
-    walk,
-)
+from supportable.facts import conditions
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, TOPICS
 from supportable.facts.scopes import topic_test
@@ -30,15 +13,15 @@ from supportable.facts.truth import FALSE, TRUE, UNKNOWN
 from supportable.files.yaml_checks import Problems, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar, as_list
 
-NEVER: Condition = Always(FALSE)
+NEVER: conditions.Condition = conditions.Always(FALSE)
 IF_EMPTY = {"holds": TRUE, "fails": FALSE, "unknown": UNKNOWN}
 
 
-def parse_condition(node: YamlNode, problems: Problems) -> Condition:
+def parse_condition(node: YamlNode, problems: Problems) -> conditions.Condition:
     """Parse a condition. An invalid one is reported and becomes `never`."""
     if isinstance(node, YamlScalar):
         if node.text in ("always", "never"):
-            return Always(TRUE if node.text == "always" else FALSE)
+            return conditions.Always(TRUE if node.text == "always" else FALSE)
         problems.add(f"`{node.text}` is not a condition", node.place, "write `{field: value}`, `always` or `never`")
         return NEVER
     if isinstance(node, YamlList):
@@ -47,10 +30,10 @@ def parse_condition(node: YamlNode, problems: Problems) -> Condition:
     if not node.pairs:
         problems.add("the condition is empty", node.place, "write `always` if that is intended")
         return NEVER
-    return _join(All, [_parse_pair(key, value, problems) for key, value in node.pairs])
+    return _join(conditions.All, [_parse_pair(key, value, problems) for key, value in node.pairs])
 
 
-def _parse_pair(key: YamlScalar, node: YamlNode, problems: Problems) -> Condition:
+def _parse_pair(key: YamlScalar, node: YamlNode, problems: Problems) -> conditions.Condition:
     parse = _FORMS.get(key.text)
     if parse is not None:
         return parse(node, problems)
@@ -61,68 +44,71 @@ def _parse_pair(key: YamlScalar, node: YamlNode, problems: Problems) -> Conditio
     return NEVER
 
 
-def parse_field_test(field: str, node: YamlNode, problems: Problems) -> Condition:
+def parse_field_test(field: str, node: YamlNode, problems: Problems) -> conditions.Condition:
     """Return the condition on one field: a value, a list of values, or a mapping of operators."""
     if isinstance(node, YamlScalar):
-        return Is(field, _parse_values(field, [node], problems))
+        return conditions.Is(field, _parse_values(field, [node], problems))
     if isinstance(node, YamlList):
-        return Is(field, _parse_values(field, node.items, problems))
-    parts: list[Condition] = []
+        return conditions.Is(field, _parse_values(field, node.items, problems))
+    parts: list[conditions.Condition] = []
     for key, value in node.pairs:
-        if key.text in OPERATORS:
+        if key.text in conditions.OPERATORS:
             bound = _parse_values(field, [value], problems)
             if bound and bound[0] is not ABSENT:
-                parts.append(Order(field, key.text, bound[0]))
+                parts.append(conditions.Order(field, key.text, bound[0]))
             elif bound:
                 problems.add("`none` cannot be compared by order", value.place, "compare with a value")
         elif key.text in ("is", "one_of"):
-            parts.append(Is(field, _parse_values(field, as_list(value), problems)))
+            parts.append(conditions.Is(field, _parse_values(field, as_list(value), problems)))
         elif key.text in ("is_not", "none_of"):
-            parts.append(Not(Is(field, _parse_values(field, as_list(value), problems))))
+            parts.append(conditions.Not(conditions.Is(field, _parse_values(field, as_list(value), problems))))
         elif key.text == "family":
             parts.append(_parse_families(field, value, problems))
         elif key.text == "present" and isinstance(value, YamlScalar) and value.text in ("true", "false"):
-            parts.append(Present(field) if value.text == "true" else Not(Present(field)))
+            parts.append(conditions.Present(field) if value.text == "true" else conditions.Not(conditions.Present(field)))
         else:
             hint = typo_hint(key.text, _OPERATOR_WORDS, f"operators: {', '.join(_OPERATOR_WORDS)}")
             problems.add(f"unknown operator `{key.text}`", key.place, hint)
-    return _join(All, parts)
+    return _join(conditions.All, parts)
 
 
-def _join(join: type[All | Any], parts: Sequence[Condition]) -> Condition:
+def _join(join: type[conditions.All | conditions.Any], parts: Sequence[conditions.Condition]) -> conditions.Condition:
     """Join the parts. If there are none, all were invalid."""
     if not parts:
         return NEVER
     return parts[0] if len(parts) == 1 else join(tuple(parts))
 
 
-_OPERATOR_WORDS = ("is", "is_not", "one_of", "none_of", *OPERATORS, "present", "family")
+_OPERATOR_WORDS = ("is", "is_not", "one_of", "none_of", *conditions.OPERATORS, "present", "family")
 
 
-def _parse_families(field: str, node: YamlNode, problems: Problems) -> Condition:
+def _parse_families(field: str, node: YamlNode, problems: Problems) -> conditions.Condition:
     """Return "is any release of one of these families"."""
-    parts: list[Condition] = []
+    parts: list[conditions.Condition] = []
     known = FIELDS[field].family_names
     for name in as_list(node):
         text = name.text if isinstance(name, YamlScalar) else ""
         if FIELDS[field].family(text):
-            parts.append(Order(field, "at_least", FIELDS[field].family(text)[0]))
+            parts.append(conditions.Order(field, "at_least", FIELDS[field].family(text)[0]))
         else:
             hint = typo_hint(text, known, f"families: {', '.join(known) or 'none'}")
             problems.add(f"`{text}` is not a family of `{field}`", name.place, hint)
-    return _join(Any, parts)
+    return _join(conditions.Any, parts)
 
 
-def parse_scope(entry: YamlMapping, key: str, problems: Problems) -> Condition:
+def parse_scope(entry: YamlMapping, key: str, problems: Problems) -> conditions.Condition:
     """Return the condition under `key`, which is evaluated for one node at a time. Without the key, it always holds."""
     node = entry.get(key)
-    return Always(TRUE) if node is None else parse_node_condition(node, key, problems)
+    return conditions.Always(TRUE) if node is None else parse_node_condition(node, key, problems)
 
 
-def parse_node_condition(node: YamlNode, key: str, problems: Problems) -> Condition:
+def parse_node_condition(node: YamlNode, key: str, problems: Problems) -> conditions.Condition:
     """Return a condition that stands under `key`, and is evaluated for one node at a time."""
     condition = parse_condition(node, problems)
-    if any(isinstance(part, (Every, Some, Same, Count, InMatrix)) for part in walk(condition)):
+    if any(
+        isinstance(part, (conditions.Every, conditions.Some, conditions.Same, conditions.Count, conditions.InMatrix))
+        for part in conditions.walk(condition)
+    ):
         problems.add(f"`{key}` is evaluated for one node at a time", node.place, "use the field directly: `{nodes.virtual: true}`")
     return condition
 
@@ -155,14 +141,14 @@ def _parse_values(field: str, nodes: list[YamlNode], problems: Problems) -> tupl
     return tuple(values)
 
 
-def _parse_all_or_any(join: type[All | Any], node: YamlNode, problems: Problems) -> Condition:
+def _parse_all_or_any(join: type[conditions.All | conditions.Any], node: YamlNode, problems: Problems) -> conditions.Condition:
     if not isinstance(node, YamlList) or not node.items:
         problems.add("`all` and `any` take a list of conditions", node.place, "write `all: [{field: value}, ...]`")
         return NEVER
     return join(tuple(parse_condition(part, problems) for part in node.items))
 
 
-def _parse_every_or_some(node: YamlNode, problems: Problems, word: str) -> Condition:
+def _parse_every_or_some(node: YamlNode, problems: Problems, word: str) -> conditions.Condition:
     if_empty = UNKNOWN
     pairs = node.pairs if isinstance(node, YamlMapping) else []
     other_pairs = []
@@ -180,56 +166,61 @@ def _parse_every_or_some(node: YamlNode, problems: Problems, word: str) -> Condi
         return NEVER
     listing, condition_node = other_pairs[0]
     condition = parse_condition(condition_node, problems)
-    return Every(listing.text, condition, if_empty) if word == "every" else Some(listing.text, condition)
+    return conditions.Every(listing.text, condition, if_empty) if word == "every" else conditions.Some(listing.text, condition)
 
 
-def _parse_same(node: YamlNode, problems: Problems) -> Condition:
+def _parse_same(node: YamlNode, problems: Problems) -> conditions.Condition:
     if not isinstance(node, YamlScalar) or node.text not in FIELDS or FIELDS[node.text].listing is None:
         text = node.text if isinstance(node, YamlScalar) else ""
         hint = typo_hint(text, [name for name in FIELDS if FIELDS[name].listing], "for example `same: nodes.os.release`")
         problems.add("`same` takes a field of a listing", node.place, hint)
         return NEVER
-    return Same(node.text)
+    return conditions.Same(node.text)
 
 
 _COUNT_MESSAGE = "`count` takes a listing, an operator and a whole number"
 _COUNT_HINT = (
-    f"the operators are {', '.join(OPERATORS)}; for exactly two, write `count: {{nodes: {{at_least: 2, at_most: 2}}}}`; "
+    f"the operators are {', '.join(conditions.OPERATORS)}; for exactly two, write `count: {{nodes: {{at_least: 2, at_most: 2}}}}`; "
     "or write `count: {nodes: odd}`"
 )
 
 
-def _parse_count(node: YamlNode, problems: Problems) -> Condition:
+def _parse_count(node: YamlNode, problems: Problems) -> conditions.Condition:
     problems_before = len(problems)
-    parts: list[Condition] = []
+    parts: list[conditions.Condition] = []
     for listing, test in node.pairs if isinstance(node, YamlMapping) else []:
-        if listing.text in LISTINGS and isinstance(test, YamlScalar) and test.text in PARITIES:
-            parts.append(Count(listing.text, test.text, 0))
+        if listing.text in LISTINGS and isinstance(test, YamlScalar) and test.text in conditions.PARITIES:
+            parts.append(conditions.Count(listing.text, test.text, 0))
         for operator, bound in test.pairs if isinstance(test, YamlMapping) else []:
-            if listing.text in LISTINGS and operator.text in OPERATORS and isinstance(bound, YamlScalar) and bound.text.isdigit():
-                parts.append(Count(listing.text, operator.text, int(bound.text)))
+            if (
+                listing.text in LISTINGS
+                and operator.text in conditions.OPERATORS
+                and isinstance(bound, YamlScalar)
+                and bound.text.isdigit()
+            ):
+                parts.append(conditions.Count(listing.text, operator.text, int(bound.text)))
             else:
                 problems.add(_COUNT_MESSAGE, operator.place, _COUNT_HINT)
     if not parts and len(problems) == problems_before:
         problems.add(_COUNT_MESSAGE, node.place, _COUNT_HINT)
-    return _join(All, parts)
+    return _join(conditions.All, parts)
 
 
-def _parse_in_matrix(node: YamlNode, problems: Problems) -> Condition:
+def _parse_in_matrix(node: YamlNode, problems: Problems) -> conditions.Condition:
     if not isinstance(node, YamlScalar):
         problems.add("`in_matrix` takes the name of a matrix", node.place)
         return NEVER
-    return InMatrix(node.text)
+    return conditions.InMatrix(node.text)
 
 
-_FORMS: dict[str, Callable[[YamlNode, Problems], Condition]] = {
-    "all": partial(_parse_all_or_any, All),
-    "any": partial(_parse_all_or_any, Any),
-    "not": lambda node, problems: Not(parse_condition(node, problems)),
+_FORMS: dict[str, Callable[[YamlNode, Problems], conditions.Condition]] = {
+    "all": partial(_parse_all_or_any, conditions.All),
+    "any": partial(_parse_all_or_any, conditions.Any),
+    "not": lambda node, problems: conditions.Not(parse_condition(node, problems)),
     "every": partial(_parse_every_or_some, word="every"),
     "some": partial(_parse_every_or_some, word="some"),
     "same": _parse_same,
     "count": _parse_count,
     "in_matrix": _parse_in_matrix,
-    "uses": lambda node, problems: _join(All, [topic_test(topic) for topic in parse_topics(node, problems)]),
+    "uses": lambda node, problems: _join(conditions.All, [topic_test(topic) for topic in parse_topics(node, problems)]),
 }

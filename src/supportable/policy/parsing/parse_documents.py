@@ -7,52 +7,38 @@ from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.policy.engine.clauses import CONFIDENCES
 from supportable.policy.engine.documents import Document, LabNeed
+from supportable.policy.parsing import shapes
 from supportable.policy.parsing.parse_conditions import parse_scope
 from supportable.policy.parsing.parse_matrices import parse_dates
 from supportable.policy.parsing.parse_values import choice_of, flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
-from supportable.policy.parsing.shapes import (
-    ANY_TEXT,
-    ANY_TEXTS,
-    CONDITION,
-    DAY,
-    FLAG,
-    TEXT,
-    Keys,
-    Shape,
-    choice,
-    described,
-    entries,
-    mapping,
-    required,
-)
 
-_DATE = Shape({"type": ["string", "integer"], "pattern": "^[0-9]{4}(-[0-9]{2}(-[0-9]{2})?)?$|^none$"})
-PERIOD: Keys = {"from": DAY, "until": DAY}
+_DATE = shapes.Shape({"type": ["string", "integer"], "pattern": "^[0-9]{4}(-[0-9]{2}(-[0-9]{2})?)?$|^none$"})
+PERIOD: shapes.Keys = {"from": shapes.DAY, "until": shapes.DAY}
 
-_LAB_NEED: Keys = {
-    "with": required(described(TEXT, 'the words that continue "a lab with"')),
-    "shown_by": required(CONDITION),
-    "component": described(ANY_TEXTS, "the kinds of suspected component for which it is needed"),
+_LAB_NEED: shapes.Keys = {
+    "with": shapes.required(shapes.described(shapes.TEXT, 'the words that continue "a lab with"')),
+    "shown_by": shapes.required(shapes.CONDITION),
+    "component": shapes.described(shapes.ANY_TEXTS, "the kinds of suspected component for which it is needed"),
 }
-DOCUMENT: Keys = {
-    "id": required(TEXT),
-    "title": required(TEXT),
-    "author": described(TEXT, "who wrote the text that was read, if not the issuer"),
-    "address": required(TEXT),
-    "pinned": described(TEXT, "the address of the copy that was read, if `address` is a page that changes"),
-    "revision": required(TEXT),
+DOCUMENT: shapes.Keys = {
+    "id": shapes.required(shapes.TEXT),
+    "title": shapes.required(shapes.TEXT),
+    "author": shapes.described(shapes.TEXT, "who wrote the text that was read, if not the issuer"),
+    "address": shapes.required(shapes.TEXT),
+    "pinned": shapes.described(shapes.TEXT, "the address of the copy that was read, if `address` is a page that changes"),
+    "revision": shapes.required(shapes.TEXT),
     "published": _DATE,
     "not_before": _DATE,
-    "effective": mapping(PERIOD),
-    "current_on": described(_DATE, "the last day on which the text is known to have been current"),
-    "final": described(FLAG, "whether the text no longer changes"),
-    "retrieved": required(_DATE),
-    "confidence": required(choice(CONFIDENCES)),
-    "note": ANY_TEXT,
-    "procedure": described(TEXT, "the headline for the support procedure that the document describes"),
-    "replaced": described(_DATE, "when its issuer replaced it with a text that could not be read"),
-    "complete_for": described(ANY_TEXTS, "the kinds of component for which it describes all that support may ask"),
-    "lab": described(entries(_LAB_NEED), "what a lab must have, besides full support, for its trials to count"),
+    "effective": shapes.mapping(PERIOD),
+    "current_on": shapes.described(_DATE, "the last day on which the text is known to have been current"),
+    "final": shapes.described(shapes.FLAG, "whether the text no longer changes"),
+    "retrieved": shapes.required(_DATE),
+    "confidence": shapes.required(shapes.choice(CONFIDENCES)),
+    "note": shapes.ANY_TEXT,
+    "procedure": shapes.described(shapes.TEXT, "the headline for the support procedure that the document describes"),
+    "replaced": shapes.described(_DATE, "when its issuer replaced it with a text that could not be read"),
+    "complete_for": shapes.described(shapes.ANY_TEXTS, "the kinds of component for which it describes all that support may ask"),
+    "lab": shapes.described(shapes.entries(_LAB_NEED), "what a lab must have, besides full support, for its trials to count"),
 }
 
 

@@ -18,6 +18,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.vocabulary import ISSUER, SERIES, Name
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlScalar, as_list
+from supportable.policy.parsing import shapes
 from supportable.policy.parsing.parse_values import (
     flag_of,
     mapping_of,
@@ -28,20 +29,6 @@ from supportable.policy.parsing.parse_values import (
     text_or_empty,
     text_pairs_of,
     texts_of,
-)
-from supportable.policy.parsing.shapes import (
-    ANY_TEXT,
-    ANY_TEXTS,
-    FLAG,
-    PAIRS,
-    TEXT,
-    Keys,
-    by_name,
-    either,
-    entries,
-    mapping,
-    one_or_several,
-    required,
 )
 
 RELEASE = "{release}"
@@ -54,38 +41,44 @@ _NUMBER_KEYS = {"minor_field": ("integer", SERIES), "version_field": ("version",
 _SERIES_KEYS = ("secondary", "listed_in")
 """The further keys that are stored with the name of a family."""
 
-_NAME_KEYS: Keys = {"name": TEXT, "full_name": TEXT, "aliases": ANY_TEXTS}
-ISSUER_NAMES: Keys = {**_NAME_KEYS, "name": required(TEXT)}
+_NAME_KEYS: shapes.Keys = {"name": shapes.TEXT, "full_name": shapes.TEXT, "aliases": shapes.ANY_TEXTS}
+ISSUER_NAMES: shapes.Keys = {**_NAME_KEYS, "name": shapes.required(shapes.TEXT)}
 
-_VALUE_KEYS: Keys = {**_NAME_KEYS, "formerly": ANY_TEXTS, "implies": by_name(ANY_TEXT)}
-VALUE_NAMES: Keys = {**_VALUE_KEYS, "name": required(TEXT)}
+_VALUE_KEYS: shapes.Keys = {**_NAME_KEYS, "formerly": shapes.ANY_TEXTS, "implies": shapes.by_name(shapes.ANY_TEXT)}
+VALUE_NAMES: shapes.Keys = {**_VALUE_KEYS, "name": shapes.required(shapes.TEXT)}
 """The keys of an entry under the `names` of a field."""
-OWN_VALUE: Keys = {"id": required(TEXT), **_VALUE_KEYS}
+OWN_VALUE: shapes.Keys = {"id": shapes.required(shapes.TEXT), **_VALUE_KEYS}
 """The keys of an entry under the `values` of a field."""
-VALUE: Keys = {**OWN_VALUE, "built_on": TEXT, "numbers": ANY_TEXTS, "secondary": FLAG}
+VALUE: shapes.Keys = {**OWN_VALUE, "built_on": shapes.TEXT, "numbers": shapes.ANY_TEXTS, "secondary": shapes.FLAG}
 
-END: Keys = {"until": TEXT, "published": TEXT, "planned": FLAG}
-RELEASE_DATE_KEYS: Keys = {
-    "row": TEXT,
-    "with": PAIRS,
-    "out": TEXT,
-    "short_term": FLAG,
-    "ends": by_name(either(TEXT, mapping(END), entries(END))),
+END: shapes.Keys = {"until": shapes.TEXT, "published": shapes.TEXT, "planned": shapes.FLAG}
+RELEASE_DATE_KEYS: shapes.Keys = {
+    "row": shapes.TEXT,
+    "with": shapes.PAIRS,
+    "out": shapes.TEXT,
+    "short_term": shapes.FLAG,
+    "ends": shapes.by_name(shapes.either(shapes.TEXT, shapes.mapping(END), shapes.entries(END))),
 }
 """The keys of a release that `parse_release_dates` reads."""
-RELEASE_SHOWN_AS: Keys = {"build": TEXT, "functional_level": TEXT}
-FAMILY_SHOWN_AS: Keys = {"os_release": ANY_TEXTS}
-_RELEASE: Keys = {"release": TEXT, "id": TEXT, **_NAME_KEYS, **RELEASE_DATE_KEYS, "shown_as": mapping(RELEASE_SHOWN_AS)}
-FAMILY: Keys = {
-    "family": required(TEXT),
-    "prefix": ANY_TEXT,
+RELEASE_SHOWN_AS: shapes.Keys = {"build": shapes.TEXT, "functional_level": shapes.TEXT}
+FAMILY_SHOWN_AS: shapes.Keys = {"os_release": shapes.ANY_TEXTS}
+_RELEASE: shapes.Keys = {
+    "release": shapes.TEXT,
+    "id": shapes.TEXT,
     **_NAME_KEYS,
-    **dict.fromkeys(_NUMBER_KEYS, TEXT),
-    "secondary": FLAG,
-    "listed_in": TEXT,
-    "document": ANY_TEXTS,
-    "shown_as": mapping(FAMILY_SHOWN_AS),
-    "releases": required(one_or_several(either(TEXT, mapping(_RELEASE)))),
+    **RELEASE_DATE_KEYS,
+    "shown_as": shapes.mapping(RELEASE_SHOWN_AS),
+}
+FAMILY: shapes.Keys = {
+    "family": shapes.required(shapes.TEXT),
+    "prefix": shapes.ANY_TEXT,
+    **_NAME_KEYS,
+    **dict.fromkeys(_NUMBER_KEYS, shapes.TEXT),
+    "secondary": shapes.FLAG,
+    "listed_in": shapes.TEXT,
+    "document": shapes.ANY_TEXTS,
+    "shown_as": shapes.mapping(FAMILY_SHOWN_AS),
+    "releases": shapes.required(shapes.one_or_several(shapes.either(shapes.TEXT, shapes.mapping(_RELEASE)))),
 }
 
 
@@ -125,7 +118,7 @@ def parse_values(file: YamlMapping, problems: Problems) -> Iterator[ValueEntry]:
                 yield _parse_family(key.text, entry, problems)
 
 
-def _without_names(keys: Keys) -> list[str]:
+def _without_names(keys: shapes.Keys) -> list[str]:
     return [key for key in keys if key not in (*_NAME_KEYS, *_NUMBER_KEYS, *_SERIES_KEYS)]
 
 

@@ -24,19 +24,7 @@ from supportable.policy.parsing.parse_conditions import parse_field_test
 from supportable.policy.parsing.parse_entries import is_field, value_of
 from supportable.policy.parsing.parse_names import END, entries_of, release_id
 from supportable.policy.parsing.shapes import ANY_TEXTS, TEXT, Keys, required
-from supportable.policy.tables.release_dates import (
-    OUT,
-    SHORT_TERM,
-    Cell,
-    DatedRelease,
-    RowsFrom,
-    dated_releases,
-    is_later_release,
-    numbers_in,
-    releases_by_row,
-    releases_of,
-    rows_from,
-)
+from supportable.policy.tables import release_dates
 
 _END_HINT = "write a date, `none` if no end is announced, or `{until: DATE, published: DATE}`"
 
@@ -44,7 +32,7 @@ ROWS_FROM: Keys = {"document": ANY_TEXTS, "until": required(ANY_TEXTS), "after":
 DATES_FROM: Keys = {"product": required(TEXT), "as_of": required(TEXT), "revision": TEXT}
 
 
-def parse_release_dates(file: YamlMapping, problems: Problems) -> list[DatedRelease]:
+def parse_release_dates(file: YamlMapping, problems: Problems) -> list[release_dates.DatedRelease]:
     """Return the releases of a vocabulary file that have a date."""
     releases = []
     as_of, revision = _parse_dates_from(file, problems)
@@ -52,23 +40,23 @@ def parse_release_dates(file: YamlMapping, problems: Problems) -> list[DatedRele
         documents = tuple(parse_values.texts_of(group, "document", problems))
         if entry.get("ends") is not None and not documents:
             problems.add("end dates need a source", place_of(entry, "ends"), "write `document: ID` beside `releases`")
-        if not (entry.get(OUT) or entry.get("ends")):
+        if not (entry.get(release_dates.OUT) or entry.get("ends")):
             continue
         value = value_of(field, release_node, problems)
         if isinstance(value, Absence):
             continue
-        release = DatedRelease(
+        release = release_dates.DatedRelease(
             documents=documents,
             row=parse_values.optional_text(entry, "row") or parse_values.optional_text(entry, "release") or release_node.text,
             field=field,
             value=value,
             narrowed_by=_parse_with(entry, problems),
-            out=_parse_day(entry, OUT, problems) or "",
+            out=_parse_day(entry, release_dates.OUT, problems) or "",
             ends=_parse_ends(entry, problems),
             as_of=as_of,
             revision=revision,
             planned=_list_planned_ends(entry, problems),
-            short_term=parse_values.flag_of(entry, SHORT_TERM, problems),
+            short_term=parse_values.flag_of(entry, release_dates.SHORT_TERM, problems),
         )
         releases.append(release)
     return releases
@@ -114,18 +102,18 @@ def find_later_releases(file: YamlMapping, defined: Sequence[Family]) -> list[Fa
         for family in defined:
             if (family.field, family.name) == (field, name):
                 known_releases += family.values
-        if release_node.text in known_releases or entry.get(OUT) is None:
+        if release_node.text in known_releases or entry.get(release_dates.OUT) is None:
             continue
-        older = [value for value in known_releases if numbers_in(value) <= numbers_in(release_node.text)]
-        if not older or not is_later_release(release_node.text, older):
+        older = [value for value in known_releases if release_dates.numbers_in(value) <= release_dates.numbers_in(release_node.text)]
+        if not older or not release_dates.is_later_release(release_node.text, older):
             continue
         # A vendor may have gone back to lower numbers. The releases before that step do not follow this one.
-        last_older = max((known_releases.index(value) for value in older if numbers_in(value)), default=-1)
+        last_older = max((known_releases.index(value) for value in older if release_dates.numbers_in(value)), default=-1)
         following = [value for value in known_releases if known_releases.index(value) > last_older]
         following = [value for value in following if value not in older]
         if may_insert or not following:
             later.append(Family(field, name, (release_node.text, *following)))
-    return sorted(set(later), key=lambda family: (numbers_in(family.values[0]), family))
+    return sorted(set(later), key=lambda family: (release_dates.numbers_in(family.values[0]), family))
 
 
 def _named_releases(file: YamlMapping) -> Iterator[tuple[str, YamlMapping, YamlMapping, YamlScalar]]:
@@ -148,12 +136,12 @@ def _numbered_releases(file: YamlMapping) -> Iterator[tuple[str, YamlMapping, Ya
                 yield field, group, entry, release_node
 
 
-def _parse_with(entry: YamlMapping, problems: Problems) -> tuple[Cell, ...]:
+def _parse_with(entry: YamlMapping, problems: Problems) -> tuple[release_dates.Cell, ...]:
     tests = parse_values.mapping_or_empty(entry, "with", problems)
     return tuple(parse_cell(key.text, node, problems) for key, node in tests.pairs if is_field(key.text, key.place, problems))
 
 
-def parse_cell(field: str, node: YamlNode, problems: Problems) -> Cell:
+def parse_cell(field: str, node: YamlNode, problems: Problems) -> release_dates.Cell:
     """Return the single test that a cell of a table holds."""
     test = parse_field_test(field, node, problems)
     if isinstance(test, Is | Order | Present):
@@ -201,7 +189,9 @@ def _parse_day(entry: YamlMapping, key: str, problems: Problems) -> str | None:
     return None
 
 
-def parse_rows_from(table: YamlMapping, columns: Sequence[str], own_releases: Sequence[DatedRelease], problems: Problems) -> list[Row]:
+def parse_rows_from(
+    table: YamlMapping, columns: Sequence[str], own_releases: Sequence[release_dates.DatedRelease], problems: Problems
+) -> list[Row]:
     """Return the rows that a table takes from the entries for releases. `own_releases` are the releases of the table's pack."""
     entry = parse_values.mapping_of(table, "rows_from", problems)
     if entry is None:
@@ -209,16 +199,16 @@ def parse_rows_from(table: YamlMapping, columns: Sequence[str], own_releases: Se
     check_keys(entry, ROWS_FROM, problems)
     documents = parse_values.texts_of(entry, "document", problems) or [parse_values.text_or_empty(table, "document")]
     until, only = (tuple(parse_values.texts_of(entry, key, problems)) for key in ("until", "only"))
-    request = RowsFrom(tuple(documents), until, parse_values.text_or_empty(entry, "after"), only)
-    releases = releases_of(documents, own_releases)
+    request = release_dates.RowsFrom(tuple(documents), until, parse_values.text_or_empty(entry, "after"), only)
+    releases = release_dates.releases_of(documents, own_releases)
     if only and not any(release in own_releases for release in releases):
         # The other pack may have been replaced by a copy that lacks these rows.
-        releases = [release for document in documents for release in releases_by_row(document, own_releases)]
+        releases = [release for document in documents for release in release_dates.releases_by_row(document, own_releases)]
     mistakes = list(_find_unknown_names(request, releases, own_releases))
-    rows = [] if mistakes else list(rows_from(request, releases, columns))
+    rows = [] if mistakes else list(release_dates.rows_from(request, releases, columns))
     # After a date update, extended support may end no later than normal support for every release, which leaves a table with `after`
     # without rows. That is no mistake, so `after` is left out of this test.
-    if not mistakes and not any(rows_from(request._replace(after=""), releases, columns)):
+    if not mistakes and not any(release_dates.rows_from(request._replace(after=""), releases, columns)):
         fields = dict.fromkeys(field for release in releases for field in release.cells)
         mistakes.append(("no release with this date fits the columns", f"the releases are told apart by {', '.join(fields)}"))
     for message, hint in mistakes:
@@ -227,16 +217,16 @@ def parse_rows_from(table: YamlMapping, columns: Sequence[str], own_releases: Se
 
 
 def _find_unknown_names(
-    request: RowsFrom, releases: Sequence[DatedRelease], own_releases: Sequence[DatedRelease]
+    request: release_dates.RowsFrom, releases: Sequence[release_dates.DatedRelease], own_releases: Sequence[release_dates.DatedRelease]
 ) -> Iterator[tuple[str, str]]:
     """Yield a message and a hint for each name that no release has."""
-    documents = {document for release in (*own_releases, *dated_releases()) for document in release.documents}
+    documents = {document for release in (*own_releases, *release_dates.dated_releases()) for document in release.documents}
     for document in request.documents:
         if document not in documents:
             hint = typo_hint(document, sorted(documents), "write `document:` beside the `releases` of a vocabulary")
             yield f"no release has dates from the document `{document}`", hint
             return
-    ends = list(dict.fromkeys([*(name for release in releases for name in release.ends), OUT]))
+    ends = list(dict.fromkeys([*(name for release in releases for name in release.ends), release_dates.OUT]))
     if not request.until:
         yield "`until` is missing", f"write one of: {', '.join(ends)}"
     for name in (*request.until, request.after):

@@ -17,69 +17,57 @@ from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_h
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.policy.engine.clauses import CheckedProviso, Pack, TopicGroup, TopicRule
 from supportable.policy.engine.matrix_rules import LIMIT, TOPIC, cells_of, complete_rule, find_shape_problem
+from supportable.policy.parsing import shapes
 from supportable.policy.parsing.parse import short_quotation, template_of
 from supportable.policy.parsing.parse_conditions import parse_condition, parse_topics
 from supportable.policy.parsing.parse_entries import table_entries
 from supportable.policy.parsing.parse_examples import EXAMPLES, example_of, examples_of
 from supportable.policy.parsing.parse_fixes import BESIDE_FIX, parse_effects, parse_fixes_for
 from supportable.policy.parsing.parse_values import flag_of, optional_text, tables_of, text_of, text_or_empty, texts_of
-from supportable.policy.parsing.shapes import (
-    ANY_TEXTS,
-    CONDITION,
-    EXAMPLE,
-    FLAG,
-    TEXT,
-    Keys,
-    described,
-    entries,
-    mapping,
-    required,
-    several,
-)
 
-_CHECK: Keys = {
-    "id": required(TEXT),
-    "requires": required(CONDITION),
-    "partly": described(FLAG, "whether `provided` says more than `requires`"),
-    "caps": TEXT,
-    "failed": TEXT,
-    "fix": TEXT,
+_CHECK: shapes.Keys = {
+    "id": shapes.required(shapes.TEXT),
+    "requires": shapes.required(shapes.CONDITION),
+    "partly": shapes.described(shapes.FLAG, "whether `provided` says more than `requires`"),
+    "caps": shapes.TEXT,
+    "failed": shapes.TEXT,
+    "fix": shapes.TEXT,
     **BESIDE_FIX,
-    "examples": mapping(EXAMPLES),
+    "examples": shapes.mapping(EXAMPLES),
 }
-_RULE: Keys = {
-    "id": TEXT,
-    "uses": ANY_TEXTS,
-    "unless_uses": ANY_TEXTS,
-    "applies": CONDITION,
-    "requires": CONDITION,
-    "caps": TEXT,
-    "failed": TEXT,
-    "fix": TEXT,
+_RULE: shapes.Keys = {
+    "id": shapes.TEXT,
+    "uses": shapes.ANY_TEXTS,
+    "unless_uses": shapes.ANY_TEXTS,
+    "applies": shapes.CONDITION,
+    "requires": shapes.CONDITION,
+    "caps": shapes.TEXT,
+    "failed": shapes.TEXT,
+    "fix": shapes.TEXT,
     **BESIDE_FIX,
-    "provided": TEXT,
-    "checked": entries(_CHECK),
-    "unchecked": described(TEXT, "why no field expresses `provided`"),
-    "section": described(TEXT, "the rule's place in the document, if not that of the clause"),
-    "words": described(TEXT, "the rule's own quotation"),
-    "unquoted": described(FLAG, "whether the clause's quotation is about something else"),
-    "examples": mapping(EXAMPLES),
-    "columns": ANY_TEXTS,
-    "rows": ANY_TEXTS,
+    "provided": shapes.TEXT,
+    "checked": shapes.entries(_CHECK),
+    "unchecked": shapes.described(shapes.TEXT, "why no field expresses `provided`"),
+    "section": shapes.described(shapes.TEXT, "the rule's place in the document, if not that of the clause"),
+    "words": shapes.described(shapes.TEXT, "the rule's own quotation"),
+    "unquoted": shapes.described(shapes.FLAG, "whether the clause's quotation is about something else"),
+    "examples": shapes.mapping(EXAMPLES),
+    "columns": shapes.ANY_TEXTS,
+    "rows": shapes.ANY_TEXTS,
 }
-_RULE_SHAPE = mapping(
+_RULE_SHAPE = shapes.mapping(
     _RULE,
     anyOf=[{"required": ["uses"]}, {"required": ["columns"]}],
     dependentRequired={"requires": ["caps"], "caps": ["failed", "fix"], "rows": ["columns"]},
 )
-_GROUP: Keys = {
-    "of": required(TEXT),
-    "matrix": TEXT,
-    "example": EXAMPLE,
-    "examples": mapping(EXAMPLES),
-    "rules": required(several(_RULE_SHAPE)),
+_GROUP: shapes.Keys = {
+    "of": shapes.required(shapes.TEXT),
+    "matrix": shapes.TEXT,
+    "example": shapes.EXAMPLE,
+    "examples": shapes.mapping(EXAMPLES),
+    "rules": shapes.required(shapes.several(_RULE_SHAPE)),
 }
-TOPIC_FILE: Keys = {"parts": entries(_GROUP)}
+TOPIC_FILE: shapes.Keys = {"parts": shapes.entries(_GROUP)}
 
 
 def parse_topic_rules(files: Iterable[YamlNode], pack: Pack, problems: Problems, *, examples: bool) -> tuple[TopicRule, ...]:

@@ -33,6 +33,7 @@ from supportable.policy.parsing import (
     parse_procedures,
     parse_products,
     parse_questions,
+    shapes,
 )
 from supportable.policy.parsing.parse_builds import RELEASE_BUILDS, parse_builds
 from supportable.policy.parsing.parse_choices import CHOICES, parse_choices
@@ -49,19 +50,6 @@ from supportable.policy.parsing.parse_signs import SIGN, parse_signs
 from supportable.policy.parsing.parse_topic_fields import parse_definitions
 from supportable.policy.parsing.parse_values import mappings_of, optional_text, text_or_empty
 from supportable.policy.parsing.parse_versions import CURRENT_BUILDS, KNOWN_RELEASES, parse_current_builds, parse_known_releases
-from supportable.policy.parsing.shapes import (
-    ANY_MAPPING,
-    ANY_TEXTS,
-    CONDITION,
-    TEXT,
-    Keys,
-    Shape,
-    by_name,
-    either,
-    entries,
-    mapping,
-    several,
-)
 from supportable.policy.tables.moves import CHANGES, COMPATIBILITY
 
 _Parser = Callable[[YamlMapping, Problems], Sequence[object]]
@@ -73,35 +61,35 @@ class _TableFormat(NamedTuple):
     """The parser of a table, which takes the whole file, and the shape of the table."""
 
     parse: _Parser
-    shape: Shape
+    shape: shapes.Shape
 
 
 class _EntryList(NamedTuple):
     """A table that is a list with one record for each entry: the parser of an entry, and the keys that it may have."""
 
     parse_entry: Callable[[YamlMapping, Problems], object]
-    keys: Keys
+    keys: shapes.Keys
 
     @property
-    def shape(self) -> Shape:
-        return entries(self.keys)
+    def shape(self) -> shapes.Shape:
+        return shapes.entries(self.keys)
 
     def parse(self, file: YamlMapping, key: str, problems: Problems) -> list[object]:
         return [self.parse_entry(entry, problems) for entry in table_entries(file, key, self.keys, problems)]
 
 
 TABLES: dict[str, _TableFormat | _EntryList] = {
-    "platforms": _TableFormat(parse_platforms, by_name(ANY_MAPPING)),
-    "synonyms": _TableFormat(parse_phrases.parse_synonyms, by_name(ANY_TEXTS)),
+    "platforms": _TableFormat(parse_platforms, shapes.by_name(shapes.ANY_MAPPING)),
+    "synonyms": _TableFormat(parse_phrases.parse_synonyms, shapes.by_name(shapes.ANY_TEXTS)),
     "defaults": _EntryList(parse_defaults.parse_default, parse_defaults.DEFAULT),
     "ordinary_topics": _EntryList(parse_defaults.parse_ordinary_topics, parse_defaults.ORDINARY_TOPICS),
     "traps": _EntryList(parse_defaults.parse_trap, parse_defaults.TRAP),
     "causes": _EntryList(parse_cause, CAUSE),
     "fewest_nodes": _EntryList(parse_defaults.parse_fewest_nodes, parse_defaults.NODE_COUNT),
-    "builds": _TableFormat(parse_builds, entries(RELEASE_BUILDS)),
-    "current_builds": _TableFormat(parse_current_builds, entries(CURRENT_BUILDS)),
+    "builds": _TableFormat(parse_builds, shapes.entries(RELEASE_BUILDS)),
+    "current_builds": _TableFormat(parse_current_builds, shapes.entries(CURRENT_BUILDS)),
     "known_releases": _EntryList(parse_known_releases, KNOWN_RELEASES),
-    "derived": _TableFormat(parse_derived, entries(DERIVED)),
+    "derived": _TableFormat(parse_derived, shapes.entries(DERIVED)),
     "questions": _EntryList(parse_questions.parse_question, parse_questions.QUESTION),
     "node_differences": _EntryList(parse_questions.parse_field_question, parse_questions.FIELD_QUESTION),
     "not_covered": _EntryList(parse_questions.parse_not_covered, parse_questions.NOT_COVERED),
@@ -110,15 +98,15 @@ TABLES: dict[str, _TableFormat | _EntryList] = {
     "choices": _EntryList(parse_choices, CHOICES),
     "procedures": _EntryList(parse_procedures.parse_procedure, parse_procedures.PROCEDURE),
     "upgrade_paths": _EntryList(parse_procedures.parse_upgrade_path, parse_procedures.UPGRADE_PATH),
-    "procedure_notes": _TableFormat(parse_procedures.parse_procedure_notes, entries(parse_procedures.PROCEDURE_NOTE)),
-    "numbered_releases": _TableFormat(parse_procedures.parse_numbered_releases, entries(parse_procedures.NUMBERED_RELEASES)),
-    "new_system_settings": _TableFormat(parse_procedures.parse_new_system_settings, entries(parse_procedures.NEW_SYSTEM_SETTING)),
-    "platform_values": _TableFormat(parse_products.parse_platform_values, entries(parse_products.PLATFORM_VALUE)),
+    "procedure_notes": _TableFormat(parse_procedures.parse_procedure_notes, shapes.entries(parse_procedures.PROCEDURE_NOTE)),
+    "numbered_releases": _TableFormat(parse_procedures.parse_numbered_releases, shapes.entries(parse_procedures.NUMBERED_RELEASES)),
+    "new_system_settings": _TableFormat(parse_procedures.parse_new_system_settings, shapes.entries(parse_procedures.NEW_SYSTEM_SETTING)),
+    "platform_values": _TableFormat(parse_products.parse_platform_values, shapes.entries(parse_products.PLATFORM_VALUE)),
     "candidates": _EntryList(parse_products.parse_candidates, parse_products.CANDIDATES),
     "cluster_services": _EntryList(parse_products.parse_cluster_service, parse_products.CLUSTER_SERVICE),
     "component_kinds": _EntryList(parse_components.parse_component_kind, parse_components.COMPONENT_KIND),
     "third_party_products": _EntryList(parse_components.parse_third_party_product, parse_components.THIRD_PARTY_PRODUCT),
-    "signs": _TableFormat(parse_signs, entries(SIGN)),
+    "signs": _TableFormat(parse_signs, shapes.entries(SIGN)),
     "other_systems": _EntryList(parse_products.parse_other_system, parse_products.OTHER_SYSTEM),
     "release_fields": _EntryList(parse_products.parse_release_field, parse_products.RELEASE_FIELD),
     "system_roles": _EntryList(parse_products.parse_system_role, parse_products.SYSTEM_ROLE),
@@ -126,9 +114,9 @@ TABLES: dict[str, _TableFormat | _EntryList] = {
     "makers": _EntryList(parse_products.parse_maker, parse_products.MAKER),
     "minor_releases": _EntryList(parse_products.parse_minor_releases, parse_products.MINOR_RELEASES),
     "endings": _EntryList(parse_products.parse_ending, parse_products.ENDING),
-    "impossible": _TableFormat(parse_products.parse_impossible, entries(parse_products.IMPOSSIBLE)),
+    "impossible": _TableFormat(parse_products.parse_impossible, shapes.entries(parse_products.IMPOSSIBLE)),
     "exports": _EntryList(parse_export, EXPORT),
-    "programs": _TableFormat(parse_programs, entries(PROGRAM)),
+    "programs": _TableFormat(parse_programs, shapes.entries(PROGRAM)),
 }
 """The tables by their keys. `facts.vocabulary.table` returns the entries."""
 
@@ -141,25 +129,31 @@ _INNER_TABLES: Mapping[str, _Parser] = {
 """The tables that are collected from the entries of other keys."""
 
 WORD_TABLES = {
-    "phrases": _TableFormat(parse_phrases.parse_phrases, entries(parse_phrases.PHRASE)),
-    "parts": _TableFormat(parse_phrases.parse_parts, entries(parse_phrases.PART)),
-    "implied": _TableFormat(partial(parse_phrases.parse_by_near, "implied"), entries(parse_phrases.IMPLIED)),
-    "pairs": _TableFormat(partial(parse_phrases.parse_by_near, "pairs"), entries(parse_phrases.PAIR)),
+    "phrases": _TableFormat(parse_phrases.parse_phrases, shapes.entries(parse_phrases.PHRASE)),
+    "parts": _TableFormat(parse_phrases.parse_parts, shapes.entries(parse_phrases.PART)),
+    "implied": _TableFormat(partial(parse_phrases.parse_by_near, "implied"), shapes.entries(parse_phrases.IMPLIED)),
+    "pairs": _TableFormat(partial(parse_phrases.parse_by_near, "pairs"), shapes.entries(parse_phrases.PAIR)),
 }
 """The tables that only `ask` reads. They take longer to parse than all the others."""
 
-KEYS: Keys = {
-    "issuer": mapping(parse_names.ISSUER_NAMES),
-    "fields": by_name(mapping(parse_fields.FIELD)),
-    "values": by_name(several(either(either(TEXT, mapping(parse_names.VALUE)), mapping(parse_names.FAMILY)))),
-    "topics": by_name(mapping(parse_phrases.TOPIC)),
-    "dates_from": mapping(DATES_FROM),
-    "involved": CONDITION,
-    "terms": by_name(TEXT),
-    "context": ANY_MAPPING,
+KEYS: shapes.Keys = {
+    "issuer": shapes.mapping(parse_names.ISSUER_NAMES),
+    "fields": shapes.by_name(shapes.mapping(parse_fields.FIELD)),
+    "values": shapes.by_name(
+        shapes.several(shapes.either(shapes.either(shapes.TEXT, shapes.mapping(parse_names.VALUE)), shapes.mapping(parse_names.FAMILY)))
+    ),
+    "topics": shapes.by_name(shapes.mapping(parse_phrases.TOPIC)),
+    "dates_from": shapes.mapping(DATES_FROM),
+    "involved": shapes.CONDITION,
+    "terms": shapes.by_name(shapes.TEXT),
+    "context": shapes.ANY_MAPPING,
     **{key: written.shape for key, written in (TABLES | WORD_TABLES).items()},
 }
-BASE_KEYS: Keys = {**KEYS, "listings": by_name(mapping(parse_fields.LISTING)), "order": by_name(ANY_TEXTS)}
+BASE_KEYS: shapes.Keys = {
+    **KEYS,
+    "listings": shapes.by_name(shapes.mapping(parse_fields.LISTING)),
+    "order": shapes.by_name(shapes.ANY_TEXTS),
+}
 
 
 class _VocabularyFiles(NamedTuple):

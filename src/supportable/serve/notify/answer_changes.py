@@ -19,16 +19,8 @@ from supportable.formatting.words import counted, day_in_words
 from supportable.serve.notify.causes import ChangeCause
 from supportable.serve.notify.disagreements import Disagreement, find_disagreements
 from supportable.serve.notify.events import ANSWER_CHANGED, SUPPORT_MOVED, Event, system_path
+from supportable.serve.storage import summaries
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.summaries import (
-    AnswerSummary,
-    StoredProblem,
-    classify_change,
-    describe_lost_facts,
-    list_gone_problems,
-    list_lost_fields,
-    list_new_problems,
-)
 
 WORSE, UNKNOWN, BETTER, NEW = "worse", "open", "better", "new"
 _PROBLEMS_SHOWN, _DISAGREEMENTS_SHOWN = 5, 3
@@ -43,8 +35,8 @@ class Transition(NamedTuple):
     system: str
     name: str
     deployment: str
-    before: AnswerSummary | None
-    after: AnswerSummary
+    before: summaries.AnswerSummary | None
+    after: summaries.AnswerSummary
     earlier_owner: str
     owner: str
     causes: tuple[ChangeCause, ...]
@@ -69,13 +61,13 @@ class Transition(NamedTuple):
 
 # Cached, because many systems of a fleet have the same pair of answers.
 @lru_cache(256)
-def _find_news(before: AnswerSummary | None, after: AnswerSummary, day: str) -> tuple[str, str] | None:
+def _find_news(before: summaries.AnswerSummary | None, after: summaries.AnswerSummary, day: str) -> tuple[str, str] | None:
     # An end that is near, or that has moved, is an event of its own.
     has_own_event = after.row_on(day).group is Group.ENDS_SOON or bool(_moved_dates(before, after))
     if has_own_event:
-        return classify_change(before, after, None)
+        return summaries.classify_change(before, after, None)
     # With the days, a move to another group of the overview, such as "act now", counts as a change too.
-    return classify_change(before, after, (day, day))
+    return summaries.classify_change(before, after, (day, day))
 
 
 def change_event(database: Database, transition: Transition) -> Event | None:
@@ -89,7 +81,7 @@ def change_event(database: Database, transition: Transition) -> Event | None:
     kind, _ = change
     details = {"status": after.status, "cause": transition.causes[-1].kind, "run": transition.run}
     is_same_owner = transition.earlier_owner == transition.owner
-    to_name = list_new_problems(before, after) if before and is_same_owner else after.problems
+    to_name = summaries.list_new_problems(before, after) if before and is_same_owner else after.problems
     disagreements = find_disagreements(database, transition.deployment, [field for problem in to_name for field in problem.fields])
     if before is None:
         summary = f"{after.label} (new system)"
@@ -117,13 +109,17 @@ def change_event(database: Database, transition: Transition) -> Event | None:
 
 
 def _describe_change(
-    before: AnswerSummary, after: AnswerSummary, change: tuple[str, str], day: str, disagreements: Sequence[Disagreement]
+    before: summaries.AnswerSummary,
+    after: summaries.AnswerSummary,
+    change: tuple[str, str],
+    day: str,
+    disagreements: Sequence[Disagreement],
 ) -> tuple[str, list[str]]:
     """Return the summary and the lines for a system that was known before, and has kept its owner."""
     kind, why = change
-    new_problems = list_new_problems(before, after)
+    new_problems = summaries.list_new_problems(before, after)
     # Nodes may also differ in something that no rule reads, or that they never agreed on.
-    open_fields = {*list_lost_fields(before, after), *after.asked_fields}
+    open_fields = {*summaries.list_lost_fields(before, after), *after.asked_fields}
     decisive = [disagreement for disagreement in disagreements if disagreement.field in open_fields]
     disputes = _disagreement_lines([*decisive, *(other for other in disagreements if other not in decisive)])
 
@@ -132,9 +128,9 @@ def _describe_change(
         sides = "Nodes" if decisive[0].between_nodes else "Sources"
         lines = [*disputes, *_loss_lines(before, after, disagreements), *_new_problem_lines(new_problems)]
         return f"{sides} disagree (was: {before.label})", lines
-    if kind == UNKNOWN and describe_lost_facts(before, after):
+    if kind == UNKNOWN and summaries.describe_lost_facts(before, after):
         return f"Information went missing (was: {before.label})", [why, *_new_problem_lines(new_problems), *disputes]
-    is_only_change_of_group = change != classify_change(before, after)
+    is_only_change_of_group = change != summaries.classify_change(before, after)
     if is_only_change_of_group:
         earlier, later = before.row_on(day), after.row_on(day)
         return f"{later.group.label} (was: {earlier.group.label})", [later.text, *_new_problem_lines(new_problems), *disputes]
@@ -148,10 +144,10 @@ def _describe_change(
     return f"{after.label} ({remark})", [reason, *fixes, *further_lines, *disputes]
 
 
-def _loss_lines(before: AnswerSummary, after: AnswerSummary, disagreements: Sequence[Disagreement]) -> list[str]:
+def _loss_lines(before: summaries.AnswerSummary, after: summaries.AnswerSummary, disagreements: Sequence[Disagreement]) -> list[str]:
     """Return the earlier problems that may only be hidden now, and the facts that went missing beside the disputed ones."""
-    lost = list_lost_fields(before, after)
-    hidden = [problem for problem in list_gone_problems(before, after) if set(problem.fields).intersection(lost)]
+    lost = summaries.list_lost_fields(before, after)
+    hidden = [problem for problem in summaries.list_gone_problems(before, after) if set(problem.fields).intersection(lost)]
     lines = [f"Not known to be fixed: {describe_first_problem(hidden)}"] if hidden else []
     disputed = {disagreement.field for disagreement in disagreements}
     if missing := [field for field in lost if field not in disputed]:
@@ -159,15 +155,15 @@ def _loss_lines(before: AnswerSummary, after: AnswerSummary, disagreements: Sequ
     return lines
 
 
-def describe_first_problem(problems: Sequence[StoredProblem]) -> str:
+def describe_first_problem(problems: Sequence[summaries.StoredProblem]) -> str:
     """Return the first of some problems and the number of the others, in one line."""
     first, *others = problems
     return f"{first.words} And {counted(len(others), 'more problem')}." if others else first.words
 
 
-def count_further_problems(why: str, before: AnswerSummary, after: AnswerSummary) -> str:
+def count_further_problems(why: str, before: summaries.AnswerSummary, after: summaries.AnswerSummary) -> str:
     """Return the reason of a change for the record of changes: with the number of new problems that it does not name."""
-    new_problems = list_new_problems(before, after)
+    new_problems = summaries.list_new_problems(before, after)
     further = _not_named_in(why, new_problems)
     if not further:
         return why
@@ -175,7 +171,7 @@ def count_further_problems(why: str, before: AnswerSummary, after: AnswerSummary
     return f"{why.rstrip('.')}. And {counted(len(further), noun)}."
 
 
-def _not_named_in(why: str, problems: Sequence[StoredProblem]) -> list[StoredProblem]:
+def _not_named_in(why: str, problems: Sequence[summaries.StoredProblem]) -> list[summaries.StoredProblem]:
     return [problem for problem in problems if problem.text not in why]
 
 
@@ -185,12 +181,12 @@ def _remark_for_same_status(kind: str, new_problems: int) -> str:
     return "a problem was fixed" if kind == BETTER else "changed"
 
 
-def _new_problem_lines(problems: Sequence[StoredProblem]) -> list[str]:
+def _new_problem_lines(problems: Sequence[summaries.StoredProblem]) -> list[str]:
     """Return the lines for problems that follow other news, such as a problem that was resolved."""
     return _problem_lines(problems, prefix="New problem: ")
 
 
-def _problem_lines(problems: Sequence[StoredProblem], *, prefix: str = "", after: int = 0) -> list[str]:
+def _problem_lines(problems: Sequence[summaries.StoredProblem], *, prefix: str = "", after: int = 0) -> list[str]:
     """Return the first problems with their fixes, and the number of the others. They come `after` so many that were named already."""
     shown_problems = problems[: max(_PROBLEMS_SHOWN - after, 0)]
     lines = []
@@ -210,13 +206,13 @@ def _disagreement_lines(disagreements: Sequence[Disagreement]) -> list[str]:
     return lines
 
 
-def _moved_dates(before: AnswerSummary | None, after: AnswerSummary) -> list[tuple[str, str, str]]:
+def _moved_dates(before: summaries.AnswerSummary | None, after: summaries.AnswerSummary) -> list[tuple[str, str, str]]:
     """Return the text, the previous date and the new date of each end of support that has moved."""
     earlier = {ending.text: ending.day for ending in before.endings} if before else {}
     return [(text, earlier[text], day) for day, text in after.endings if earlier.get(text, day) != day]
 
 
-def moved_date_change(before: AnswerSummary, after: AnswerSummary) -> tuple[str, str] | None:
+def moved_date_change(before: summaries.AnswerSummary, after: summaries.AnswerSummary) -> tuple[str, str] | None:
     """Return the first moved end of support as an entry for the record of changes."""
     for text, previous, day in _moved_dates(before, after):
         why = f"{text[:1].upper()}{text[1:]} on {day_in_words(day)} (was: {day_in_words(previous)})."

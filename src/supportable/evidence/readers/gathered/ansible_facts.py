@@ -16,19 +16,13 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.naming import windows_releases
 from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, observe_platform
 from supportable.evidence.readers.naming.kernel_releases import observe_kernel
 from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DISTRIBUTIONS, observe_linux_id
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.names import observe_by_name
 from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
-from supportable.evidence.readers.naming.windows_releases import (
-    DOMAIN_ROLE_WORDS,
-    IS_SERVER_CORE,
-    architecture_of,
-    observe_caption,
-    windows_release_in,
-)
 from supportable.evidence.readers.parsing.json_files import node_at, opens_object, read_json, scalar_at, with_source
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_by_table
 from supportable.evidence.readers.reader import Evidence, Reader
@@ -111,11 +105,11 @@ def _windows_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
     # A caption is the full name, such as `Microsoft Windows Server 2019 Standard`.
     names = (_read_fact(facts, name, cited_as="operating system name") for name in ("ansible_os_name", "ansible_distribution"))
     captions = list(filter(None, names))
-    caption = next((candidate for candidate in captions if windows_release_in(candidate.text)), None)
+    caption = next((candidate for candidate in captions if windows_releases.windows_release_in(candidate.text)), None)
     if caption is not None:
-        yield from observe_caption(caption.text, caption.source, machine)
+        yield from windows_releases.observe_caption(caption.text, caption.source, machine)
         kind = _read_fact(facts, "ansible_architecture")
-        if kind is not None and (architecture := architecture_of(kind.text, caption.text)):
+        if kind is not None and (architecture := windows_releases.architecture_of(kind.text, caption.text)):
             yield kind.observe("nodes.os.architecture", architecture, machine)
 
     version = _read_fact(facts, "ansible_distribution_version")
@@ -125,15 +119,17 @@ def _windows_facts(facts: YamlNode, machine: str) -> Iterator[Observation]:
         if pack := re.search(r" Service Pack ([0-9])$", candidate.text):
             yield candidate.observe("nodes.os.service_pack", int(pack[1]), machine)
     installation_type = _read_fact(facts, "ansible_os_installation_type")
-    if installation_type is not None and installation_type.text in IS_SERVER_CORE:
-        yield Observation("nodes.os.server_core", IS_SERVER_CORE[installation_type.text], installation_type.source, machine)
+    if installation_type is not None and installation_type.text in windows_releases.IS_SERVER_CORE:
+        yield Observation(
+            "nodes.os.server_core", windows_releases.IS_SERVER_CORE[installation_type.text], installation_type.source, machine
+        )
     yield from _windows_domain(facts, machine)
 
 
 def _windows_domain(facts: YamlNode, machine: str) -> Iterator[Observation]:
     role = _read_fact(facts, "ansible_windows_domain_role")
-    if role is not None and role.text.casefold() in DOMAIN_ROLE_WORDS:
-        yield role.observe("nodes.domain_role", DOMAIN_ROLE_WORDS[role.text.casefold()], machine)
+    if role is not None and role.text.casefold() in windows_releases.DOMAIN_ROLE_WORDS:
+        yield role.observe("nodes.domain_role", windows_releases.DOMAIN_ROLE_WORDS[role.text.casefold()], machine)
 
     member, domain = _read_fact(facts, "ansible_windows_domain_member"), _read_fact(facts, "ansible_windows_domain")
     if member is None:

@@ -20,16 +20,7 @@ from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, ob
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.names import observe_by_name
 from supportable.evidence.readers.pacemaker.pacemaker_attributes import HANA, TIMINGS
-from supportable.evidence.readers.parsing.json_files import (
-    line_of,
-    node_at,
-    objects_in,
-    opens_object,
-    read_document,
-    scalar_at,
-    text_at,
-    with_source,
-)
+from supportable.evidence.readers.parsing import json_files
 from supportable.evidence.readers.parsing.texts import observe_by_table
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, Evidence, Reader, ReaderOutput
 from supportable.facts.fact import THIS_MACHINE, Observation, Source, SourceKind
@@ -44,36 +35,40 @@ _APPLICATIONS = {"1": HANA, "2": ("sap-netweaver", "sap-s4hana")}
 
 def recognises(evidence: Evidence) -> bool:
     """Match JSON with a kind of discovery, which may come after a long payload."""
-    return opens_object(evidence.head) and _KIND.search(evidence.text) is not None
+    return json_files.opens_object(evidence.head) and _KIND.search(evidence.text) is not None
 
 
 def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the facts from a discovery or a list of them; raise `UnreadableEvidence` for invalid JSON."""
-    return read_document(evidence, _read_discoveries, again="export the discovery from the agent again")
+    return json_files.read_document(evidence, _read_discoveries, again="export the discovery from the agent again")
 
 
 def _read_discoveries(tree: YamlNode, file: str) -> Iterator[ReaderOutput]:
-    for discovery in objects_in(tree):
-        payload, facts_of = node_at(discovery, "payload"), _READER_BY_TYPE.get(text_at(discovery, "discovery_type"))
+    for discovery in json_files.objects_in(tree):
+        payload, facts_of = json_files.node_at(discovery, "payload"), _READER_BY_TYPE.get(json_files.text_at(discovery, "discovery_type"))
         if payload is not None and facts_of is not None:
-            yield from label_with_agent(text_at(discovery, "agent_id"), facts_of(payload, file))
+            yield from label_with_agent(json_files.text_at(discovery, "agent_id"), facts_of(payload, file))
 
 
 def _read_host(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
-    name, version = scalar_at(payload, "hostname"), scalar_at(payload, "os_version")
-    machine = machine_name(text_at(payload, "hostname"))
+    name, version = json_files.scalar_at(payload, "hostname"), json_files.scalar_at(payload, "os_version")
+    machine = machine_name(json_files.text_at(payload, "hostname"))
     if name is not None and machine:
-        yield Observation("nodes", machine, Source(file, line_of(name), SourceKind.TRENTO_HOST.value), machine)
-    yield from observe_by_table("nodes.os.architecture", ARCHITECTURES, with_source(scalar_at(payload, "arch"), "arch"), machine)
+        yield Observation("nodes", machine, Source(file, json_files.line_of(name), SourceKind.TRENTO_HOST.value), machine)
+    yield from observe_by_table(
+        "nodes.os.architecture", ARCHITECTURES, json_files.with_source(json_files.scalar_at(payload, "arch"), "arch"), machine
+    )
     if version is not None and (numbers := _SUSE_VERSION.fullmatch(version.text)):
         # SUSE's desktop writes its version in the same way, but is no node of a cluster.
-        for observation in observe_linux_id("sles", f"{numbers[1]}.{numbers[2]}", Source(file, line_of(version), "os_version"), machine):
+        for observation in observe_linux_id(
+            "sles", f"{numbers[1]}.{numbers[2]}", Source(file, json_files.line_of(version), "os_version"), machine
+        ):
             yield ConditionalObservation(*observation[:6], needs=_IN_CLUSTER)
 
 
 def _read_provider(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
-    if (name := scalar_at(payload, "Provider")) is not None:
-        source = Source(file, line_of(name), SourceKind.TRENTO_PROVIDER.value)
+    if (name := json_files.scalar_at(payload, "Provider")) is not None:
+        source = Source(file, json_files.line_of(name), SourceKind.TRENTO_PROVIDER.value)
         yield from observe_by_name("evidence/trento-providers", name.text, source, THIS_MACHINE)
 
 
@@ -83,33 +78,33 @@ def _read_cluster(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
 
 
 def _read_saptune(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
-    if (name := scalar_at(payload, "status", "result", "virtualization")) is not None:
-        source = Source(file, line_of(name), SourceKind.TRENTO_SAPTUNE.value)
+    if (name := json_files.scalar_at(payload, "status", "result", "virtualization")) is not None:
+        source = Source(file, json_files.line_of(name), SourceKind.TRENTO_SAPTUNE.value)
         yield from observe_by_name("evidence/virtualisation", name.text, source, THIS_MACHINE)
 
 
 def _read_sap_systems(payload: YamlNode, file: str) -> Iterator[ReaderOutput]:
     """Yield what is installed on the host. The cluster's own resources and attributes outrank it."""
     databases: set[str] = set()
-    for system in objects_in(payload):
-        applications = _APPLICATIONS.get(text_at(system, "Type"))
+    for system in json_files.objects_in(payload):
+        applications = _APPLICATIONS.get(json_files.text_at(system, "Type"))
         if applications is not None:
-            source = Source(file, line_of(node_at(system, "Type") or system), "SAP system")
+            source = Source(file, json_files.line_of(json_files.node_at(system, "Type") or system), "SAP system")
             yield ConditionalObservation("workload.product", applications[0], source, rank=INSTALLED, applications=applications)
         if applications == HANA:
-            databases.add(text_at(system, "SID"))
+            databases.add(json_files.text_at(system, "SID"))
             yield from _replication(system, file)
     if isinstance(payload, YamlList):
-        source = Source(file, line_of(payload), "SAP systems")
+        source = Source(file, json_files.line_of(payload), "SAP systems")
         yield ConditionalObservation("nodes.hana_systems", len(databases), source, THIS_MACHINE, applications=HANA, from_absence=True)
 
 
 def _replication(database: YamlNode, file: str) -> Iterator[ConditionalObservation]:
     """Yield the mode in which this host follows its primary."""
-    for instance in objects_in(node_at(database, "Instances")):
-        mode = scalar_at(instance, "HdbnsutilSRstate", "mode")
+    for instance in json_files.objects_in(json_files.node_at(database, "Instances")):
+        mode = json_files.scalar_at(instance, "HdbnsutilSRstate", "mode")
         if mode is not None and mode.text in TIMINGS:
-            source = Source(file, line_of(mode), "HdbnsutilSRstate mode")
+            source = Source(file, json_files.line_of(mode), "HdbnsutilSRstate mode")
             timing = TIMINGS[mode.text]
             yield ConditionalObservation("replication.timing", timing, source, rank=INSTALLED, applications=HANA, needs=_IN_CLUSTER)
 

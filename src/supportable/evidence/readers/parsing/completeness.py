@@ -16,16 +16,7 @@ import re
 from collections.abc import Callable, Iterable, Iterator
 
 from supportable.errors import Place, UnreadableEvidence
-from supportable.evidence.readers.reader import (
-    ConditionalObservation,
-    ExchangeGroupRecord,
-    FencingEvidence,
-    FieldPart,
-    LinkAddresses,
-    NetworkInterface,
-    NodeIdentity,
-    ReaderOutput,
-)
+from supportable.evidence.readers import reader
 from supportable.facts.fact import ABSENT, NameList, Observation, Source
 
 Line = tuple[int, str]
@@ -86,20 +77,20 @@ def observe_nodes(names: Iterable[str], source: Source, *, whole: bool) -> Itera
         yield from (Observation(field="nodes", value=name, source=source, item=name) for name in unique if name)
 
 
-def valid_for_partial_text(records: Iterable[ReaderOutput]) -> Iterator[ReaderOutput]:
+def valid_for_partial_text(records: Iterable[reader.ReaderOutput]) -> Iterator[reader.ReaderOutput]:
     """Yield the records that remain valid for partial text: no complete lists, counts or absences."""
     for entry in records:
         if isinstance(entry, NameList):
             yield from observe_nodes(entry.names, entry.source, whole=False)
-        elif isinstance(entry, ExchangeGroupRecord):
+        elif isinstance(entry, reader.ExchangeGroupRecord):
             valid = valid_for_partial_text([entry.entry])
-            yield from (entry._replace(entry=inner) for inner in valid if isinstance(inner, Observation | ConditionalObservation))
-        elif isinstance(entry, FencingEvidence):
+            yield from (entry._replace(entry=inner) for inner in valid if isinstance(inner, Observation | reader.ConditionalObservation))
+        elif isinstance(entry, reader.FencingEvidence):
             yield entry._replace(setup=entry.setup.as_excerpt())
-        elif isinstance(entry, (LinkAddresses, NetworkInterface, FieldPart, NodeIdentity)):
+        elif isinstance(entry, (reader.LinkAddresses, reader.NetworkInterface, reader.FieldPart, reader.NodeIdentity)):
             # A lost line hides a link or a part, or puts an address below another interface.
             continue
-        elif isinstance(entry, (Observation, ConditionalObservation)):
+        elif isinstance(entry, (Observation, reader.ConditionalObservation)):
             needs_all_lines = entry.value is ABSENT or entry.field in _COUNT_FIELDS or entry.from_absence
             if not needs_all_lines:
                 yield entry

@@ -13,17 +13,7 @@ A line that is rewritten to `notes` or `description` gets no field. Some notes, 
 
 from __future__ import annotations
 
-from supportable.evidence.names.aliases import (
-    PRODUCT_KINDS,
-    ProductKey,
-    choose_field,
-    is_read_whole,
-    letters_of,
-    meanings_of,
-    product_key,
-    truth_of,
-    words_of,
-)
+from supportable.evidence.names import aliases
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import VERSION, KeyLine
 from supportable.evidence.readers.written.deployment_keys import full_name
@@ -53,16 +43,16 @@ def read_single_value(line: KeyLine, usual_field: str | None, meanings: tuple[st
     """Return the line with its field. `usual_field` is the field that its key names without any rewriting."""
     key, text = line.key.text, line.text
     field = usual_field or ""
-    is_understood = field in FIELDS and bool(text) and is_read_whole(text, field)
+    is_understood = field in FIELDS and bool(text) and aliases.is_read_whole(text, field)
     unchanged = line._replace(field=field, is_understood=is_understood)
     if meanings in ((NAME,), ("name",)):
         return line.rename(meanings[0])
     if yes_or_no_line := _read_yes_or_no(line, usual_field, meanings, is_understood=is_understood):
         return yes_or_no_line
     if not is_understood:
-        if usual_field == "nodes.domain_role" and (role := meanings_of(text, "node roles")):
+        if usual_field == "nodes.domain_role" and (role := aliases.meanings_of(text, "node roles")):
             return line.rewrite(role[0])
-        if text and meanings_of(key, "licences") and not _names_an_edition(text):
+        if text and aliases.meanings_of(key, "licences") and not _names_an_edition(text):
             return line.rewrite(USES_KEY)
     if text == "none" and usual_field:
         return unchanged
@@ -73,7 +63,7 @@ def read_single_value(line: KeyLine, usual_field: str | None, meanings: tuple[st
     if detail := _read_detail(unchanged):
         return detail
     may_be_product = usual_field is None and not _is_topic(line)
-    if may_be_product and (product := product_key(key)):
+    if may_be_product and (product := aliases.product_key(key)):
         return _read_product(line, product)
     return unchanged
 
@@ -81,23 +71,23 @@ def read_single_value(line: KeyLine, usual_field: str | None, meanings: tuple[st
 def _read_yes_or_no(line: KeyLine, usual_field: str | None, meanings: tuple[str, ...], *, is_understood: bool) -> KeyLine | None:
     """Rewrite a line whose value is yes or no. Return `None` for any other value, or if the key needs no such rewriting."""
     key, text = line.key.text, line.text
-    if not is_understood and meanings_of(key, "features") and truth_of(text):
+    if not is_understood and aliases.meanings_of(key, "features") and aliases.truth_of(text):
         return line.rewrite(USES_KEY, key.replace("_", " "))
-    if not is_understood and meanings_of(key, "kinds") and truth_of(text):
+    if not is_understood and aliases.meanings_of(key, "kinds") and aliases.truth_of(text):
         return line.rewrite("notes")
-    opposite = meanings_of(key, "opposites")
-    if opposite and (truth := truth_of(text)) is not None:
+    opposite = aliases.meanings_of(key, "opposites")
+    if opposite and (truth := aliases.truth_of(text)) is not None:
         return line.rewrite(opposite[0], "no" if truth else "yes")
     if usual_field is None:
         # The key may itself be a value of some field.
-        fields = () if _is_topic(line) else meanings_of(key, "values")
-        if fields and (truth := truth_of(text)) is not None:
-            return line.rewrite(fields[0], " ".join(words_of(key))) if truth else line.rewrite("notes")
+        fields = () if _is_topic(line) else aliases.meanings_of(key, "values")
+        if fields and (truth := aliases.truth_of(text)) is not None:
+            return line.rewrite(fields[0], " ".join(aliases.words_of(key))) if truth else line.rewrite("notes")
     elif usual_field in FIELDS and not is_understood:
         # A field of names may take `yes` and `no`, and then also their other spellings: `validated: true`.
-        truth = truth_of(text)
+        truth = aliases.truth_of(text)
         answer = "yes" if truth else "no"
-        if truth is not None and not meanings and is_read_whole(answer, usual_field):
+        if truth is not None and not meanings and aliases.is_read_whole(answer, usual_field):
             return line.rewrite(usual_field, answer)
     return None
 
@@ -105,7 +95,7 @@ def _read_yes_or_no(line: KeyLine, usual_field: str | None, meanings: tuple[str,
 def _names_an_edition(text: str) -> bool:
     """Whether a licence has an edition in it. `Azure Hybrid Benefit` only shares a word with one of another product."""
     edition = read_value(text, "workload.edition").stated.get("workload.edition")
-    return isinstance(edition, str) and letters_of(edition) in letters_of(text)
+    return isinstance(edition, str) and aliases.letters_of(edition) in aliases.letters_of(text)
 
 
 def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
@@ -121,14 +111,18 @@ def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
         # `witness_server: fs01` becomes `cluster.witness: {server: fs01}`.
         witness = YamlMapping([(line.key._replace(text="server"), line.value)], line.value.place)
         return line.rename("cluster.witness")._replace(value=witness)
-    truth = truth_of(line.text)
+    truth = aliases.truth_of(line.text)
     if truth is False and meanings[0] in (CLUSTER_SOFTWARE, TOPOLOGY) and not line.is_understood:
         return line.rewrite(CLUSTER_SOFTWARE, "none")
     if truth is not None and fallback != HYPERVISOR:
         # Only under a key about virtualisation does a bare yes or no say whether the machines are virtual.
         meanings = tuple(field for field in meanings if field != VIRTUAL)
-    chosen_field = choose_field(line.text, meanings) if line.text else None
-    if chosen_field is None and letters_of(line.key.text) == "replication" and is_read_whole(f"{line.text} {line.key.text}", TOPOLOGY):
+    chosen_field = aliases.choose_field(line.text, meanings) if line.text else None
+    if (
+        chosen_field is None
+        and aliases.letters_of(line.key.text) == "replication"
+        and aliases.is_read_whole(f"{line.text} {line.key.text}", TOPOLOGY)
+    ):
         # The key completes the value: `replication: streaming`.
         return line.rewrite(TOPOLOGY, f"{line.text} {line.key.text}")
     if line.is_understood:
@@ -139,24 +133,24 @@ def _choose_meaning(line: KeyLine, meanings: tuple[str, ...]) -> KeyLine:
             return line
         if topic_called(line.key.text) and fallback != "notes":
             return line
-    if chosen_field == WORKLOAD_PRODUCT and line.prefix == NODE_PREFIX and is_read_whole(line.text, NODE_WORKLOAD_RELEASE):
+    if chosen_field == WORKLOAD_PRODUCT and line.prefix == NODE_PREFIX and aliases.is_read_whole(line.text, NODE_WORKLOAD_RELEASE):
         chosen_field = NODE_WORKLOAD_RELEASE
     return line if chosen_field == usual_field else line.rewrite(chosen_field or fallback)
 
 
 def _read_detail(line: KeyLine) -> KeyLine | None:
     """Read a key such as `edition`, `os_version` or `sql version`."""
-    if kinds := meanings_of(line.key.text, "details"):
+    if kinds := aliases.meanings_of(line.key.text, "details"):
         is_joined_by_reader = line.prefix == "nodes.os." and line.field == OS_RELEASE
         return None if is_joined_by_reader else line._replace(detail=kinds[0])
-    *words, last = words_of(line.key.text) or [""]
-    kinds, subject = meanings_of(last, "details"), " ".join(words)
+    *words, last = aliases.words_of(line.key.text) or [""]
+    kinds, subject = aliases.meanings_of(last, "details"), " ".join(words)
     if not kinds or not subject:
         return None
-    meanings = meanings_of(subject)
-    if meanings and meanings[0] in PRODUCT_KINDS:
-        return line._replace(detail=kinds[0], product_fields=tuple(field for field in meanings if field in PRODUCT_KINDS))
-    product = product_key(subject)
+    meanings = aliases.meanings_of(subject)
+    if meanings and meanings[0] in aliases.PRODUCT_KINDS:
+        return line._replace(detail=kinds[0], product_fields=tuple(field for field in meanings if field in aliases.PRODUCT_KINDS))
+    product = aliases.product_key(subject)
     # `cluster service version` is a field's label, although "Cluster Service" is also a product.
     if product is None or full_name(line.prefix, subject) == CLUSTER_SOFTWARE:
         return None
@@ -168,18 +162,18 @@ def _read_detail(line: KeyLine) -> KeyLine | None:
     return line._replace(detail=kinds[0], product_fields=(product.field,))
 
 
-def _read_product(line: KeyLine, product: ProductKey) -> KeyLine:
+def _read_product(line: KeyLine, product: aliases.ProductKey) -> KeyLine:
     """Read a line whose key is a product, and whose value is its release or `yes`."""
-    truth = truth_of(line.text)
+    truth = aliases.truth_of(line.text)
     if truth is False:
         # `postgresql: no` does not say what runs instead. `pacemaker: no` stays an error, or that very software could be inferred.
         return line if product.field == CLUSTER_SOFTWARE else line.rewrite("notes")
     if truth:
         return line.rewrite(product.field, product.name)
     text = f"{product.name} {line.text}"
-    if not line.text[0].isdigit() and choose_field(line.text, (product.field,)) and not is_read_whole(text, product.field):
+    if not line.text[0].isdigit() and aliases.choose_field(line.text, (product.field,)) and not aliases.is_read_whole(text, product.field):
         text = line.text  # The value is a whole name by itself.
-    if product.field == WORKLOAD_PRODUCT and line.prefix == NODE_PREFIX and is_read_whole(text, NODE_WORKLOAD_RELEASE):
+    if product.field == WORKLOAD_PRODUCT and line.prefix == NODE_PREFIX and aliases.is_read_whole(text, NODE_WORKLOAD_RELEASE):
         return line.rewrite(NODE_WORKLOAD_RELEASE, text)
     return line.rewrite(product.field, text)
 
@@ -187,4 +181,4 @@ def _read_product(line: KeyLine, product: ProductKey) -> KeyLine:
 def _is_topic(line: KeyLine) -> bool:
     """Whether a key is a topic that takes this value. One that is only used or not takes no release."""
     topic = topic_called(line.key.text)
-    return topic is not None and (FIELDS[topic].kind != "boolean" or truth_of(line.text) is not None)
+    return topic is not None and (FIELDS[topic].kind != "boolean" or aliases.truth_of(line.text) is not None)

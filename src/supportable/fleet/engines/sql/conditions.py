@@ -26,25 +26,7 @@ from functools import partial
 from itertools import chain
 from typing import NamedTuple
 
-from supportable.facts.conditions import (
-    PARITIES,
-    All,
-    Always,
-    Any,
-    Condition,
-    Count,
-    Every,
-    InMatrix,
-    Is,
-    Matrix,
-    Not,
-    Order,
-    Present,
-    Same,
-    Some,
-    parts_of,
-    walk,
-)
+from supportable.facts import conditions
 from supportable.facts.fields import FIELDS
 from supportable.fleet.engines.sql import syntax
 from supportable.fleet.engines.sql.classes import class_code
@@ -117,7 +99,7 @@ class ConditionWriter:
     `truth` reads the columns of `stages`. Writing an expression has one side effect: `read` records each column that it uses, for `traced`.
     """
 
-    def __init__(self, roots: list[Condition], matrices: tuple[Matrix, ...], columns: TableColumns) -> None:
+    def __init__(self, roots: list[conditions.Condition], matrices: tuple[conditions.Matrix, ...], columns: TableColumns) -> None:
         self.columns = columns
         self.matrices = {matrix.id: matrix for matrix in matrices}
         # For each field: its classes, and the truth of each test for each class.
@@ -142,7 +124,7 @@ class ConditionWriter:
         text = column()
         return text, tuple(self._columns_read)
 
-    def truth(self, condition: Condition) -> str:
+    def truth(self, condition: conditions.Condition) -> str:
         """Return the expression of a condition about a whole deployment."""
         return self._truth(condition, None)
 
@@ -166,29 +148,33 @@ class ConditionWriter:
 
     # Layout and planning
 
-    def _choose_own_columns(self, roots: list[Condition]) -> tuple[dict[Condition, str], list[list[Condition]]]:
+    def _choose_own_columns(
+        self, roots: list[conditions.Condition]
+    ) -> tuple[dict[conditions.Condition, str], list[list[conditions.Condition]]]:
         """Return the conditions that get a column (`c0`, ...) with its name, and the same conditions stage by stage.
 
         These are the ones that are used twice, that would be computed again for each item, or that are nested too deeply.
         """
-        uses: Counter[Condition] = Counter(roots)
-        within_item_tests: set[Condition] = set()
+        uses: Counter[conditions.Condition] = Counter(roots)
+        within_item_tests: set[conditions.Condition] = set()
         distinct = _list_distinct_conditions(roots)
         for condition in distinct:
-            uses.update(parts_of(condition))
-            if isinstance(condition, (Every, Some)):
+            uses.update(conditions.parts_of(condition))
+            if isinstance(condition, (conditions.Every, conditions.Some)):
                 within_item_tests.update(self._list_deployment_parts(condition.part))
 
-        names: dict[Condition, str] = {}
-        stages: list[list[Condition]] = []
+        names: dict[conditions.Condition, str] = {}
+        stages: list[list[conditions.Condition]] = []
         # For each condition: the first of these stages that can use it, and how deeply its expression is nested there.
-        first_stage: dict[Condition, int] = {}
-        depths: dict[Condition, int] = {}
+        first_stage: dict[conditions.Condition, int] = {}
+        depths: dict[conditions.Condition, int] = {}
         for condition in distinct:
-            stage = max((first_stage[part] for part in parts_of(condition)), default=0)
-            depth = max((depths[part] for part in parts_of(condition)), default=0) + 1
+            stage = max((first_stage[part] for part in conditions.parts_of(condition)), default=0)
+            depth = max((depths[part] for part in conditions.parts_of(condition)), default=0) + 1
             # A test of one field is a single lookup, and a condition on an item has no single truth for the row.
-            can_be_column = not isinstance(condition, (Is, Order, Present, Always)) and self._is_about_deployment(condition)
+            can_be_column = not isinstance(
+                condition, (conditions.Is, conditions.Order, conditions.Present, conditions.Always)
+            ) and self._is_about_deployment(condition)
             needs_column = uses[condition] > 1 or condition in within_item_tests or depth > _DEPTH_MAX
             if can_be_column and needs_column:
                 names[condition] = f"c{len(names)}"
@@ -200,25 +186,25 @@ class ConditionWriter:
                 first_stage[condition], depths[condition] = stage, depth
         return names, stages
 
-    def _is_about_deployment(self, condition: Condition) -> bool:
+    def _is_about_deployment(self, condition: conditions.Condition) -> bool:
         """Whether a condition concerns the whole deployment, wherever it appears."""
         match condition:
-            case Is(field) | Order(field) | Present(field):
+            case conditions.Is(field) | conditions.Order(field) | conditions.Present(field):
                 return FIELDS[field].listing is None
-            case InMatrix(name):
+            case conditions.InMatrix(name):
                 return all(FIELDS[column].listing is None for column in self.matrices[name].columns)
-            case All(parts) | Any(parts):
+            case conditions.All(parts) | conditions.Any(parts):
                 return all(map(self._is_about_deployment, parts))
-            case Not(part):
+            case conditions.Not(part):
                 return self._is_about_deployment(part)
             case _:
                 return True  # `Every`, `Some`, `Count` and `Same` are about a listing as a whole, and `Always` is a constant.
 
-    def _list_deployment_parts(self, condition: Condition) -> list[Condition]:
+    def _list_deployment_parts(self, condition: conditions.Condition) -> list[conditions.Condition]:
         """Return the largest parts of a condition that do not depend on an item."""
         if self._is_about_deployment(condition):
             return [condition]
-        return [inner for part in parts_of(condition) for inner in self._list_deployment_parts(part)]
+        return [inner for part in conditions.parts_of(condition) for inner in self._list_deployment_parts(part)]
 
     # Class codes of values
 
@@ -263,42 +249,42 @@ class ConditionWriter:
 
     # Conditions
 
-    def _truth(self, condition: Condition, listing: str | None) -> str:
+    def _truth(self, condition: conditions.Condition, listing: str | None) -> str:
         name = self.own_columns.get(condition)
         return self._write(condition, listing) if name is None else self.read(name)
 
-    def _write(self, condition: Condition, listing: str | None) -> str:
+    def _write(self, condition: conditions.Condition, listing: str | None) -> str:
         """Return the expression of a condition. Within a test of each item of a `listing`, the SQL variable `item` has its codes."""
         match condition:
-            case Always(truth):
+            case conditions.Always(truth):
                 return str(int(truth))
-            case Is(field) | Order(field) | Present(field):
+            case conditions.Is(field) | conditions.Order(field) | conditions.Present(field):
                 return syntax.pick(self.classes[field].truths[condition], self._code(field, listing))
-            case All(parts):
+            case conditions.All(parts):
                 return least(self._truth(part, listing) for part in parts)
-            case Any(parts):
+            case conditions.Any(parts):
                 return _any_true([self._truth(part, listing) for part in parts])
-            case Not(part):
+            case conditions.Not(part):
                 return _negate(self._truth(part, listing))
-            case Every(inner_listing, part, if_empty):
+            case conditions.Every(inner_listing, part, if_empty):
                 # An incomplete list may have further items, about which nothing is known.
                 complete = self._read_complete(inner_listing)
                 further_items = f"CASE WHEN {complete} THEN 2 ELSE 1 END"
                 no_items = f"CASE WHEN {complete} THEN {int(if_empty)} ELSE 1 END"
                 items = self._write_over_items(inner_listing, part, syntax.smallest)
                 return f"CASE WHEN {self._read_size(inner_listing)} = 0 THEN {no_items} ELSE {least([items, further_items])} END"
-            case Some(inner_listing, part):
+            case conditions.Some(inner_listing, part):
                 further_items = f"CASE WHEN {self._read_complete(inner_listing)} THEN 0 ELSE 1 END"
                 items = self._write_over_items(inner_listing, part, syntax.largest)
                 return f"CASE WHEN {self._read_size(inner_listing)} = 0 THEN {further_items} ELSE {greatest([items, further_items])} END"
-            case Same(field):
+            case conditions.Same(field):
                 return self._write_same(field)
-            case Count(inner_listing, operator, bound):
+            case conditions.Count(inner_listing, operator, bound):
                 return self._write_count(inner_listing, operator, bound)
-            case InMatrix(name):
+            case conditions.InMatrix(name):
                 return self._write_in_matrix(self.matrices[name], listing)
 
-    def _write_over_items(self, listing: str, part: Condition, join: Callable[[str], str]) -> str:
+    def _write_over_items(self, listing: str, part: conditions.Condition, join: Callable[[str], str]) -> str:
         """Return the truth of `part` over all items of a listing that has some."""
         body = self._truth(part, listing)
         if "item" not in body:
@@ -320,8 +306,8 @@ class ConditionWriter:
 
     def _write_count(self, listing: str, operator: str, bound: int) -> str:
         size, complete = self._read_size(listing), self._read_complete(listing)
-        if operator in PARITIES:
-            return f"CASE WHEN {complete} THEN CASE WHEN {size} % 2 = {PARITIES.index(operator)} THEN 2 ELSE 0 END ELSE 1 END"
+        if operator in conditions.PARITIES:
+            return f"CASE WHEN {complete} THEN CASE WHEN {size} % 2 = {conditions.PARITIES.index(operator)} THEN 2 ELSE 0 END ELSE 1 END"
         holds_so_far = f"{size} {_SIGNS[operator]} {bound}"
         # An incomplete list can only grow, so a lower bound that is met stays met, and an exceeded upper bound stays exceeded.
         if operator in ("at_least", "above"):
@@ -359,7 +345,7 @@ class ConditionWriter:
             f"WHEN {complete} AND {size} < 2 THEN 2 WHEN NOT {complete} OR {has_unknown} = 1 THEN 1 ELSE 2 END"
         )
 
-    def _write_in_matrix(self, matrix: Matrix, listing: str | None) -> str:
+    def _write_in_matrix(self, matrix: conditions.Matrix, listing: str | None) -> str:
         """Return whether a vendor's table allows the combination, by one lookup for each of its columns (see `matrix_walk.py`)."""
         columns = tuple(self.classes[column] for column in matrix.columns)
         state_machine = compile_walk(matrix, columns)
@@ -379,7 +365,7 @@ class ConditionWriter:
             state = syntax.lookup(table, index)
         return state  # The last table holds truths instead of states.
 
-    def _write_matrix_formula(self, matrix: Matrix, listing: str | None) -> str:
+    def _write_matrix_formula(self, matrix: conditions.Matrix, listing: str | None) -> str:
         """Return the same as a formula, for a large table: some row lists the combination, and none rules it out."""
         listed, ruled_out = [str(int(matrix.unlisted))], ["0"]
         for row in matrix.rows:
@@ -408,14 +394,14 @@ def _pack_item_fields(classes_by_field: Mapping[str, ValueClasses], columns: Tab
     return places
 
 
-def _list_distinct_conditions(roots: Iterable[Condition]) -> list[Condition]:
+def _list_distinct_conditions(roots: Iterable[conditions.Condition]) -> list[conditions.Condition]:
     """Return each condition once, the parts of a condition before it."""
-    seen: dict[Condition, None] = {}
+    seen: dict[conditions.Condition, None] = {}
 
-    def visit(condition: Condition) -> None:
+    def visit(condition: conditions.Condition) -> None:
         if condition in seen:
             return
-        for part in parts_of(condition):
+        for part in conditions.parts_of(condition):
             visit(part)
         seen[condition] = None
 
@@ -424,14 +410,14 @@ def _list_distinct_conditions(roots: Iterable[Condition]) -> list[Condition]:
     return list(seen)
 
 
-def _find_listings(roots: Iterable[Condition]) -> list[str]:
+def _find_listings(roots: Iterable[conditions.Condition]) -> list[str]:
     listings: dict[str, None] = {}
     for root in roots:
-        for condition in walk(root):
+        for condition in conditions.walk(root):
             match condition:
-                case Every(listing) | Some(listing) | Count(listing):
+                case conditions.Every(listing) | conditions.Some(listing) | conditions.Count(listing):
                     listings[listing] = None
-                case Same(field):
+                case conditions.Same(field):
                     listings[FIELDS[field].listing or ""] = None
                 case _:
                     pass

@@ -20,18 +20,8 @@ from supportable.facts.field_types import Field
 from supportable.facts.fields import FIELDS, TOPICS, fold_name
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
-from supportable.fleet.inventory.mapping import parse_fields
+from supportable.fleet.inventory.mapping import model, parse_fields
 from supportable.fleet.inventory.mapping.cell_values import CellFacts, fields_stated_with, implied_fields
-from supportable.fleet.inventory.mapping.model import (
-    EVERY_ITEM,
-    ITEMS_AT_MOST,
-    Column,
-    ListColumn,
-    NamesTable,
-    is_name_of_item,
-    listing_of,
-    sort_fields,
-)
 from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pairs_at, word_at, words_at
 
 IGNORED = "ignored"
@@ -40,11 +30,11 @@ COLUMN_KEYS = ("field", "names", "each", "columns", "values", "absent", "unknown
 
 
 def parse_columns(
-    tree: YamlMapping, tables: Mapping[str, NamesTable], rows: str, problems: Problems, inside: str | None = None
-) -> tuple[tuple[Column, ...], tuple[ListColumn, ...]]:
+    tree: YamlMapping, tables: Mapping[str, model.NamesTable], rows: str, problems: Problems, inside: str | None = None
+) -> tuple[tuple[model.Column, ...], tuple[model.ListColumn, ...]]:
     """Return the plain columns and the columns of lists. Below an `each`, `inside` is its listing."""
-    columns: list[Column] = []
-    lists: list[ListColumn] = []
+    columns: list[model.Column] = []
+    lists: list[model.ListColumn] = []
     pairs = pairs_at(tree, "columns", problems)
     if not pairs:
         problems.add("`columns` is missing or empty", tree.place, "write `columns:` and below it `COLUMN: FIELD`")
@@ -73,7 +63,7 @@ def parse_columns(
     return tuple(columns), tuple(lists)
 
 
-def _describe_misfit(column: Column, rows: str, inside: str | None) -> tuple[str, str] | None:
+def _describe_misfit(column: model.Column, rows: str, inside: str | None) -> tuple[str, str] | None:
     """Return a message and a hint if a column does not fit what a row, or an entry of the enclosing list, describes."""
     field, listing, has_item = column.fields[0], column.listing, column.item is not None
     if inside is not None:
@@ -99,18 +89,18 @@ def is_ignored(node: YamlNode) -> bool:
 
 
 def _parse_list_column(
-    key: YamlScalar, node: YamlMapping, tables: Mapping[str, NamesTable], rows: str, problems: Problems
-) -> ListColumn | None:
+    key: YamlScalar, node: YamlMapping, tables: Mapping[str, model.NamesTable], rows: str, problems: Problems
+) -> model.ListColumn | None:
     check_keys(node, ("each", "columns"), problems)
     listing = word_at(node, "each", problems, parse_fields.MAPPED_LISTINGS)
     if rows == "node" and listing:
         problems.add("`each` cannot be used with `rows: node`", node.place, "remove it, or write `rows: deployment`")
         return None
     columns, _ = parse_columns(node, tables, rows, problems, listing or None)
-    return ListColumn(name=key.text, listing=listing, columns=columns, place=key.place) if listing else None
+    return model.ListColumn(name=key.text, listing=listing, columns=columns, place=key.place) if listing else None
 
 
-def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
+def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, model.NamesTable], problems: Problems) -> model.Column | None:
     if isinstance(node, YamlScalar):
         node = YamlMapping([(YamlScalar("field", node.place), node)], node.place)
     if not isinstance(node, YamlMapping):
@@ -123,7 +113,7 @@ def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, NamesTab
         problems.add(f"the column `{key.text}` needs exactly one of `field`, `names` and `each`", node.place, "write `COLUMN: FIELD`")
         return None
     unknown = frozenset(map(fold_name, words_at(node, "unknown", problems)))
-    column = Column(key.text, fields=(), unknown=unknown, item=_parse_item(node, problems), place=key.place)
+    column = model.Column(key.text, fields=(), unknown=unknown, item=_parse_item(node, problems), place=key.place)
     if names is not None:
         return _add_name_table(column, node, tables, problems)
     for misplaced in _ONLY_WITH_NAMES:
@@ -141,7 +131,7 @@ def _parse_column(key: YamlScalar, node: YamlNode, tables: Mapping[str, NamesTab
     return _add_field(column, node, definition, problems) if definition is not None else None
 
 
-def _add_field(column: Column, node: YamlMapping, definition: Field, problems: Problems) -> Column:
+def _add_field(column: model.Column, node: YamlMapping, definition: Field, problems: Problems) -> model.Column:
     """Complete a column that sets one field, with the words that stand for its values."""
     values: dict[str, CellFacts] = {}
     for word, value_node in pairs_at(node, "values", problems):
@@ -157,7 +147,9 @@ def _add_field(column: Column, node: YamlMapping, definition: Field, problems: P
     return column._replace(fields=(definition.name,), translations=values, absent=absent, ignore_others=_ignores_others(node, problems))
 
 
-def _add_name_table(column: Column, node: YamlMapping, tables: Mapping[str, NamesTable], problems: Problems) -> Column | None:
+def _add_name_table(
+    column: model.Column, node: YamlMapping, tables: Mapping[str, model.NamesTable], problems: Problems
+) -> model.Column | None:
     for misplaced in ("values", "absent"):
         if node.get(misplaced) is not None:
             problems.add(f"`{misplaced}` applies only to a column with `field`", node.place, "add the name to `names:`, with `FIELD: none`")
@@ -169,7 +161,7 @@ def _add_name_table(column: Column, node: YamlMapping, tables: Mapping[str, Name
     versions = words_at(node, "with", problems)
     if node.get("with") is not None and (len(versions) not in (1, 2) or not all(versions)):
         problems.add("`with` needs one or two columns", node.place, "write `with: COLUMN`, or `with: [MAJOR, MINOR]`")
-    if len({listing_of(name) for name in fields}) > 1 or not fields:
+    if len({model.listing_of(name) for name in fields}) > 1 or not fields:
         problems.add(f"the names in `{table}` set fields of both the deployment and its items", node.place, "make two tables")
         return None
     is_installed = optional_word_at(node, "installed", problems, tuple(parse_fields.TRUTHS)) == "true"
@@ -201,15 +193,15 @@ def _parse_item(node: YamlMapping, problems: Problems) -> int | None:
         return None
     text = value_node.text if isinstance(value_node, YamlScalar) else ""
     if text == "all":
-        return EVERY_ITEM
-    if text.isascii() and text.isdigit() and 1 <= int(text[:9]) <= ITEMS_AT_MOST:
+        return model.EVERY_ITEM
+    if text.isascii() and text.isdigit() and 1 <= int(text[:9]) <= model.ITEMS_AT_MOST:
         return int(text)
     hint = "write `item: 1` for the first node, `item: all` for each"
-    problems.add(f"`item` is not a number from 1 to {ITEMS_AT_MOST}", value_node.place, hint)
+    problems.add(f"`item` is not a number from 1 to {model.ITEMS_AT_MOST}", value_node.place, hint)
     return None
 
 
-def _widen_os_column(column: Column, also: Sequence[str], products: NamesTable) -> list[Column]:
+def _widen_os_column(column: model.Column, also: Sequence[str], products: model.NamesTable) -> list[model.Column]:
     """Apply `also` to a column of operating systems. If some of its cells name applications, a second `Column` reads those."""
     column = column._replace(further_fields=(KERNEL,) if KERNEL in also else (), is_mixed=WORKLOAD_PRODUCT in also)
     if not column.is_mixed:
@@ -218,7 +210,7 @@ def _widen_os_column(column: Column, also: Sequence[str], products: NamesTable) 
     return [column, column._replace(fields=fields, name_fields=fields, translations={}, further_fields=(), item=None, is_extra=True)]
 
 
-def _copy_for_application(column: Column, node: YamlMapping, problems: Problems, *, is_nested: bool) -> list[Column]:
+def _copy_for_application(column: model.Column, node: YamlMapping, problems: Problems, *, is_nested: bool) -> list[model.Column]:
     """Apply `also` to a column of extended support: return a copy that sets the application's field, or nothing after a problem.
 
     The copy passes over the kinds of extended support that are sold only for operating systems.
@@ -237,25 +229,25 @@ def _copy_for_application(column: Column, node: YamlMapping, problems: Problems,
     return [column._replace(fields=(field,), translations=translations, item=None, ignore_others=True)]
 
 
-def complete_columns(columns: Sequence[Column], dates: str | None, *, rows_are_nodes: bool = False) -> tuple[Column, ...]:
+def complete_columns(columns: Sequence[model.Column], dates: str | None, *, rows_are_nodes: bool = False) -> tuple[model.Column, ...]:
     """Give each column the date format, and the further fields that its cells can set."""
     return tuple(
         column._replace(dates=dates, further_fields=_list_further_fields(column, rows_are_nodes=rows_are_nodes)) for column in columns
     )
 
 
-def _list_further_fields(column: Column, *, rows_are_nodes: bool) -> tuple[str, ...]:
+def _list_further_fields(column: model.Column, *, rows_are_nodes: bool) -> tuple[str, ...]:
     """Return the fields that a cell can set besides the column's own, such as the version in a column for `nodes.hypervisor`."""
     # A row of a node has facts of both the node and its cluster.
     listings = (None, "nodes") if rows_are_nodes and column.listing is None else (column.listing,)
     extra_fields = set(column.further_fields)
     for field in column.name_fields or column.fields:
-        if is_name_of_item(field):
+        if model.is_name_of_item(field):
             continue
         for other in fields_stated_with(field):
-            if listing_of(other) in listings or (rows_are_nodes and other in TOPICS):
+            if model.listing_of(other) in listings or (rows_are_nodes and other in TOPICS):
                 extra_fields.add(other)
         for other in implied_fields(field):
-            if listing_of(other) == column.listing and other not in TOPICS:
+            if model.listing_of(other) == column.listing and other not in TOPICS:
                 extra_fields.add(other)
-    return sort_fields(extra_fields.difference(column.fields))
+    return model.sort_fields(extra_fields.difference(column.fields))

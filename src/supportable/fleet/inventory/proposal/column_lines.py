@@ -20,17 +20,11 @@ from typing import NamedTuple
 from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR_VERSION, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, fold_name
 from supportable.files.yaml_text import key_text, quoted
+from supportable.fleet.inventory.columns import value_roles
 from supportable.fleet.inventory.columns.field_columns import KNOWN_SHARE_MIN, ColumnProfile, FieldProposal, rate_field
 from supportable.fleet.inventory.columns.header_roles import guess_roles, header_words, is_about_other_thing, name_subject, subject_of
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.name_columns import NameStrategy
-from supportable.fleet.inventory.columns.value_roles import (
-    ROLES_WITH_RELEASES,
-    TABLE_BY_ROLE,
-    find_version_owner,
-    read_as_role,
-    table_of_role,
-)
 from supportable.fleet.inventory.mapping.cell_values import has_releases, is_placeholder, read_yes_or_no
 from supportable.fleet.inventory.mapping.known_exports import export_pattern
 from supportable.fleet.inventory.mapping.model import Column, is_name_of_item, listing_of
@@ -56,7 +50,7 @@ def lines_of_strategies(strategies: Mapping[str, NameStrategy], roles: Mapping[s
     """Return the lines of the system, the cluster software, the application and the hypervisor."""
     lines = {}
     for role, strategy in strategies.items():
-        table, unrecognised = TABLE_BY_ROLE[role], strategy.unrecognised
+        table, unrecognised = value_roles.TABLE_BY_ROLE[role], strategy.unrecognised
         settings = {word: key_text(other) for word, other in strategy.options.items()}
         if strategy.minor is not None:
             settings["with"] = f"[{settings['with']}, {key_text(strategy.minor)}]"
@@ -73,7 +67,7 @@ def lines_of_strategies(strategies: Mapping[str, NameStrategy], roles: Mapping[s
         # A dash for the cluster software may mean that there is none. As `unknown`, a default for the fleet would fill it in.
         if role != "service":
             options += _write_unknown_option(unrecognised)
-        if row_kind == "deployment" and listing_of(table_of_role(role).fields[0]):
+        if row_kind == "deployment" and listing_of(value_roles.table_of_role(role).fields[0]):
             options += ", item: all"
         lines[strategy.column] = ColumnLine(f"{{names: {table}{options}}}", table, unrecognised, comment)
     return lines
@@ -83,7 +77,9 @@ def line_of_extra(role: str, strategy: NameStrategy, row_kind: str) -> ColumnLin
     """Return the line for a further column of systems or applications."""
     options = "".join(f", {word}: {key_text(other)}" for word, other in strategy.options.items())
     options += ", item: all" if row_kind == "deployment" and role == "system" else ""
-    return ColumnLine(f"{{names: {TABLE_BY_ROLE[role]}{options}, extra: true}}", comment="only cells that name a release are read")
+    return ColumnLine(
+        f"{{names: {value_roles.TABLE_BY_ROLE[role]}{options}, extra: true}}", comment="only cells that name a release are read"
+    )
 
 
 def lines_of_host_versions(profiles: Sequence[ColumnProfile], row_kind: str) -> dict[str, ColumnLine]:
@@ -94,7 +90,7 @@ def lines_of_host_versions(profiles: Sequence[ColumnProfile], row_kind: str) -> 
             continue
         numbers = [text for text, _ in profile.values if text[:1].isdigit()]
         names = [f"{subject} {number}" for number in numbers if "." in number]
-        if any(HYPERVISOR_VERSION in read_as_role("platform", name, whole=True) for name in names):
+        if any(HYPERVISOR_VERSION in value_roles.read_as_role("platform", name, whole=True) for name in names):
             item = ", item: all" if row_kind == "deployment" else ""
             return {profile.name: ColumnLine(f"{{names: hypervisors, of: {key_text(subject)}{item}}}")}
     return {}
@@ -145,7 +141,7 @@ def lines_of_presence(profiles: Sequence[ColumnProfile]) -> dict[str, ColumnLine
         words = [word for word in header_words(profile.name) if not re.fullmatch(export_pattern("parts", "presence"), word.lower())]
         if not words or profile.distinct_count > len(profile.values):
             continue
-        product = read_as_role("product", " ".join(words), whole=True).get(WORKLOAD_PRODUCT)
+        product = value_roles.read_as_role("product", " ".join(words), whole=True).get(WORKLOAD_PRODUCT)
         if not has_releases(product):
             continue
         rows = sum(count for text, count in profile.values if _shows_presence(text))
@@ -187,14 +183,14 @@ def with_updates_and_editions(
     """
     proposals = dict(others)
     headers = [profile.name for profile in profiles]
-    columns_by_role = {role: [strategies[role].column] for role in ROLES_WITH_RELEASES if role in strategies}
+    columns_by_role = {role: [strategies[role].column] for role in value_roles.ROLES_WITH_RELEASES if role in strategies}
     for profile in profiles:
         is_about_one_item = profile.name in others and others[profile.name].item is not None
         if is_about_one_item or profile.name in roles.get("system pack", ()):
             continue
         for attribute in ("service_pack", "cumulative_update", "edition"):
             subject = subject_of(profile.name.rpartition(" - ")[2], attribute)
-            role = find_version_owner(profile.name, subject, columns_by_role, headers) if subject is not None else None
+            role = value_roles.find_version_owner(profile.name, subject, columns_by_role, headers) if subject is not None else None
             field = f"{_PREFIXES[role]}.{attribute}" if role in columns_by_role else ""
             if field in FIELDS:
                 proposals[profile.name] = rate_field(profile, field)
@@ -239,10 +235,10 @@ def _line_of_proposal(profile: ColumnProfile, proposal: FieldProposal, row_kind:
         return ColumnLine(f"{{names: hypervisors, others: ignored{options}}}")
     if "notes" in guess_roles([profile.name]):
         # A note counts only if it is nothing but a value of the field.
-        field = CLUSTER_SOFTWARE if proposal.table == TABLE_BY_ROLE["service"] else proposal.field
+        field = CLUSTER_SOFTWARE if proposal.table == value_roles.TABLE_BY_ROLE["service"] else proposal.field
         return ColumnLine(f"{{field: {field}, others: ignored{options}}}")
     if proposal.table is not None:
-        if proposal.table != TABLE_BY_ROLE["service"]:
+        if proposal.table != value_roles.TABLE_BY_ROLE["service"]:
             options += _write_unknown_option(profile.values)
         return ColumnLine(f"{{names: {proposal.table}{options}}}", proposal.table, proposal.unrecognised)
 
