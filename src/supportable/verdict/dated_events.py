@@ -12,7 +12,31 @@ from supportable.facts.deployment import Deployment
 from supportable.policy.engine.clauses import Citation, Clause, Pack, fields_read, matrices_read
 from supportable.policy.engine.documents import Document
 from supportable.verdict.expired_rows import rows_consulted
-from supportable.verdict.moments import DatedVerdict
+from supportable.verdict.judge import Verdict
+from supportable.verdict.waivers import WaiverStatus
+
+
+class PackState(NamedTuple):
+    """A pack on one date: as written (`whole`), as in effect with waivers applied (`pack`), and the outcome codes of the latter."""
+
+    whole: Pack
+    pack: Pack
+    codes: tuple[int, ...]
+
+    def requirements(self) -> dict[str, tuple[Clause, int]]:
+        """Return the requirements in effect, each with its outcome code, by id."""
+        pairs = zip(self.pack.clauses, self.codes, strict=True)
+        return {clause.id: (clause, code) for clause, code in pairs if clause.kind == "requirement"}
+
+
+class DatedVerdict(NamedTuple):
+    """An issuer's verdict for the day `as_of`, by the documents that were published until `known`. A timeline compares two of them."""
+
+    as_of: str
+    known: str
+    verdict: Verdict
+    packs: tuple[PackState, ...]
+    waivers: tuple[WaiverStatus, ...] = ()
 
 
 class PolicyEvent(NamedTuple):

@@ -13,9 +13,8 @@ from supportable.facts.truth import Truth
 from supportable.policy.engine.clauses import Clause, Level, Pack
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, CODE_UNKNOWN, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS
 from supportable.policy.engine.evaluate import evaluate
-from supportable.verdict.dated_events import PolicyEvent, list_events
+from supportable.verdict.dated_events import DatedVerdict, PolicyEvent, list_events
 from supportable.verdict.judge import OUTCOME_BY_CODE, Verdict
-from supportable.verdict.moments import DatedVerdict
 
 NO_CAP = 3
 """One more than the best level: the cap of a clause that does not count against a deployment."""

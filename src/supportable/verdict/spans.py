@@ -21,9 +21,9 @@ from supportable.facts.fact import UnreadFile
 from supportable.policy.engine.clauses import Clause
 from supportable.policy.engine.compile import NOT_APPLICABLE, Compiled, listings_of
 from supportable.policy.question import PolicyQuery
+from supportable.verdict.dated_events import DatedVerdict, PackState
 from supportable.verdict.judge import Verdict
 from supportable.verdict.level_changes import ChangeCause, find_change_causes
-from supportable.verdict.moments import DatedVerdict, PackState
 from supportable.verdict.pack_history import EACH_DAY, PackHistory
 from supportable.verdict.pack_runs import PackRun, run_pack
 from supportable.verdict.waivers import check_waivers, waive

@@ -6,13 +6,12 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 
 from supportable.answer.assuming.oldest_node import has_own_version
-from supportable.answer.evaluation.node_groups import node_groups
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS, fields_asked_about
 from supportable.answer.life_cycle.end_dates import EndDate, find_first_rule_end
 from supportable.answer.parts import PassedCheck
 from supportable.answer.problems.failures import matrices_of
-from supportable.answer.problems.sentences import Placeholders
+from supportable.answer.problems.sentences import Placeholders, node_groups
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import LISTINGS

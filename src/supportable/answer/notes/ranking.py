@@ -25,6 +25,8 @@ from supportable.facts.field_names import OS_PREFIX, OS_RELEASE, ROLLING_UPGRADE
 from supportable.policy.engine.clauses import fields_in
 from supportable.policy.tables.defaults import Default
 
+_WaitingClauses = Sequence[tuple[ClauseOutcome, tuple[FactUsed, ...]]]
+
 QUESTIONS_MAX = 5
 
 
@@ -34,7 +36,7 @@ def ranked_questions(
     *,
     unless_bought: Sequence[Failure],
     lacking: Sequence[str],
-    waiting: Sequence[tuple[ClauseOutcome, tuple[FactUsed, ...]]],
+    waiting: _WaitingClauses,
     assumed: Sequence[Assumption],
 ) -> tuple[OpenQuestion, ...]:
     """Return the top questions.
@@ -64,9 +66,7 @@ def ranked_questions(
     return _add_rules([open_question(text, names, known, read_by=context.read_by) for text, names in top_questions], with_defaults)
 
 
-def _rank_missing_fields(
-    lacking: Sequence[str], waiting: Sequence[tuple[ClauseOutcome, tuple[FactUsed, ...]]], doubtful_defaults: Mapping[str, Default]
-) -> list[str]:
+def _rank_missing_fields(lacking: Sequence[str], waiting: _WaitingClauses, doubtful_defaults: Mapping[str, Default]) -> list[str]:
     """Return the fields that required questions are `lacking` or that clauses are `waiting` for, the most important first."""
     waiting_counts = Counter(name for outcome, missing in waiting for name in _list_fields_to_ask(outcome, missing))
     missing_fields = dict.fromkeys((*lacking, *waiting_counts))
@@ -96,7 +96,7 @@ def _name_broken_rule(field: str, with_defaults: WithDefaults) -> str:
     return f"{issuer_name(rule.pack.issuer)}: {rule.clause.says}"
 
 
-def _contradicts_design(waiting: Sequence[tuple[ClauseOutcome, tuple[FactUsed, ...]]], with_defaults: WithDefaults) -> bool:
+def _contradicts_design(waiting: _WaitingClauses, with_defaults: WithDefaults) -> bool:
     """Return whether usual values would break a rule of the assumed topology. Another topology is then likelier than an unusual value."""
     for outcome, missing in waiting:
         is_of_design = TOPOLOGY in fields_in(outcome.clause.applies, outcome.pack.matrices)

@@ -10,9 +10,8 @@ from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple
 
-from supportable.answer.evaluation.node_groups import node_groups
 from supportable.answer.problems.listed_pairs import describe_nearest, pairs_of
-from supportable.answer.problems.sentences import Placeholders, reads_that_fail
+from supportable.answer.problems.sentences import Placeholders, node_groups, reads_that_fail
 from supportable.facts.conditions import Any, Row, Same, walk
 from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment, Item

@@ -5,20 +5,20 @@ A clause's sentence is a template. `Placeholders` fills `{nodes.os.release}` wit
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Callable, Collection, Hashable, Iterable
 
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.locations import name_nodes
 from supportable.evidence.names import issuer_name, name_of, name_service_pack
 from supportable.facts.conditions import Is, Order, Present
-from supportable.facts.deployment import Deployment, Values
+from supportable.facts.deployment import Deployment, Item, Values
 from supportable.facts.fact import ABSENT, Absence, FactUsed, Known, Value
 from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE, OS_SERVICE_PACK, SERVICE_PACK
 from supportable.facts.fields import FIELDS, LISTINGS, TOPIC_PREFIX, written_question
 from supportable.facts.scopes import fits
 from supportable.formatting.words import end_in_words, joined
 from supportable.policy.engine.evaluate import Evaluation
-from supportable.policy.engine.templates import render_template
+from supportable.policy.engine.templates import placeholders_of, render_template
 from supportable.policy.tables.procedures import numbered_releases
 from supportable.policy.tables.required_questions import not_covered_text
 
@@ -205,3 +205,24 @@ def question_of(field: str) -> str:
 
 def _meaning(field: str) -> str:
     return (LISTINGS[field].meaning if field in LISTINGS else FIELDS[field].meaning).partition(";")[0]
+
+
+def node_groups(deployment: Deployment, template: str, end_of: Callable[[Deployment], str | None] | None = None) -> list[Deployment]:
+    """Return the deployment once for each group of nodes that agree in the values that a template names, and in `end_of`.
+
+    Each group can share a sentence, so that no sentence mixes the facts of different nodes.
+    """
+    nodes_by_values: dict[Hashable, list[Item]] = {}
+    for node in deployment.nodes:
+        nodes_by_values.setdefault(frozenset(node.values.items()), []).append(node)
+    if len(nodes_by_values) < 2:
+        return [deployment]
+    placeholders = placeholders_of(template)
+    fields = [placeholder for placeholder in placeholders if placeholder.startswith("nodes.")]
+    groups: dict[Hashable, set[str]] = {}
+    for identical_nodes in nodes_by_values.values():
+        values = tuple(identical_nodes[0].values.get(field) for field in fields)
+        end = end_of(deployment.with_nodes(identical_nodes)) if end_of is not None and "end" in placeholders else None
+        groups.setdefault((values, end), set()).update(node.name for node in identical_nodes)
+    nodes = deployment.nodes
+    return [deployment.with_nodes(node for node in nodes if node.name in names) for names in groups.values()]

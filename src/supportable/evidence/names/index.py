@@ -21,6 +21,7 @@ from supportable.files.cache import cached
 
 Sense = tuple[str, str]
 """A field, and one of its values or a series of them."""
+_ImpliedFacts = Mapping[Sense, tuple[tuple[str, str], ...]]
 
 
 class NameIndex(NamedTuple):
@@ -32,7 +33,7 @@ class NameIndex(NamedTuple):
     """The series that each head may begin."""
     releases: Mapping[Sense, Mapping[str, str]]
     """For each series, its releases by the text after the head: `{"9": "rhel-9"}`."""
-    implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]]
+    implied_facts: _ImpliedFacts
     """The facts that a value or series implies. A value `*` or `**` stands for a part of the written number."""
     word_lists: Mapping[str, Mapping[str, str]]
     """For each group of `names/words.yaml`, the key under which a word is listed: `word_lists["truth"]["ja"]` is `yes`."""
@@ -110,9 +111,7 @@ def _build_index() -> NameIndex:
     )
 
 
-def _list_secondary(
-    releases: Mapping[Sense, Mapping[str, str]], implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]]
-) -> frozenset[str]:
+def _list_secondary(releases: Mapping[Sense, Mapping[str, str]], implied_facts: _ImpliedFacts) -> frozenset[str]:
     """Return what is marked as secondary. The mark of a product or a series holds for both, and for their releases."""
     entries = (name for field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, OS_RELEASE) for name in name_table()[field].values())
     marked = {name.value for name in entries if name.secondary}
@@ -127,7 +126,7 @@ def _list_secondary(
 def _prefer_added_values(
     values: dict[str, tuple[Sense, ...]],
     heads: dict[str, tuple[Sense, ...]],
-    implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]],
+    implied_facts: _ImpliedFacts,
     releases: Mapping[Sense, Mapping[str, str]],
 ) -> None:
     """Give a name to the user's value where a built-in value of the same field has it too, so that a new product breaks no pack."""
@@ -217,7 +216,7 @@ def _add_product_heads(
     all_series: Sequence[Sense],
     heads: dict[str, tuple[Sense, ...]],
     names: Mapping[Sense, list[str]],
-    implied_facts: Mapping[Sense, tuple[tuple[str, str], ...]],
+    implied_facts: _ImpliedFacts,
 ) -> None:
     """Add each name of the product that a series implies to the heads of that series."""
     for series in all_series:

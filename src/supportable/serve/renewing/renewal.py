@@ -54,6 +54,7 @@ CHECK_S, SHARED_CHECK_S, WAITING_CHECK_S = 60.0, 5.0, 1.0
 RETRY_S = 60
 _OVERDUE_AFTER = timedelta(hours=SILENT_AFTER_HOURS)
 _log = logging.getLogger("supportable.serve")
+_StaleFleets = dict[StoredFleet, AnswerBasis]
 
 
 class PendingCheck(NamedTuple):
@@ -124,7 +125,7 @@ class Renewal:
         self._agreed = AgreedBasis("", "")  # The policies and the date that all servers judge by.
         self._is_work_elsewhere = False  # Another server has to do the waiting work.
         self._tasks_left = 0  # Of step 1 in the module's docstring.
-        self._stale: dict[StoredFleet, AnswerBasis] = {}
+        self._stale: _StaleFleets = {}
         self._jobs: dict[AnswerSource, _Job] = {}
         self._waiting_fleets: list[AnswerSource] = []
         self._waiting_deployments: Sequence[AnswerSource] = ()
@@ -288,14 +289,12 @@ class Renewal:
             _log.warning("the answers could not be updated: %s", expected or error, exc_info=not expected)
         self._last_error = repr(error)
 
-    def _stale_fleets(self, database: Database, agreed: AgreedBasis) -> dict[StoredFleet, AnswerBasis]:
+    def _stale_fleets(self, database: Database, agreed: AgreedBasis) -> _StaleFleets:
         """Return the fleets whose stored answers are out of date, each with the basis that its answers should have."""
         wanted_bases = {fleet: fleet.basis(agreed.day, agreed.policy) for fleet in sources.load_fleets(database, self._folder.database)}
         return {fleet: basis for fleet, basis in wanted_bases.items() if sources.basis_of(database, fleet.source) != basis}
 
-    def _leave_to_others(
-        self, database: Database, agreed: AgreedBasis, stale: dict[StoredFleet, AnswerBasis], deployments: Sequence[AnswerSource]
-    ) -> None:
+    def _leave_to_others(self, database: Database, agreed: AgreedBasis, stale: _StaleFleets, deployments: Sequence[AnswerSource]) -> None:
         """Note for the pages what another server has to do, or could not do."""
         failed = load_shared_failures(database, {**dict.fromkeys(deployments), **_by_source(stale)})
         with self._changed:
@@ -311,7 +310,7 @@ class Renewal:
         self,
         database: Database,
         agreed: AgreedBasis,
-        stale: dict[StoredFleet, AnswerBasis],
+        stale: _StaleFleets,
         deployments: Sequence[AnswerSource],
         finished: set[AnswerSource],
     ) -> None:
@@ -346,7 +345,7 @@ class Renewal:
         now_agreed, may_judge = self._agreement.current(database, self._question().as_of)
         return may_judge and now_agreed == agreed
 
-    def _start_fleets(self, stale: dict[StoredFleet, AnswerBasis], finished: set[AnswerSource]) -> None:
+    def _start_fleets(self, stale: _StaleFleets, finished: set[AnswerSource]) -> None:
         """Start the jobs that there is room for, and note the fleets that have to wait. The caller holds `_changed`.
 
         `finished` are the jobs that had ended before `stale` was read.
@@ -399,5 +398,5 @@ class Renewal:
             self._changed.notify_all()
 
 
-def _by_source(stale: dict[StoredFleet, AnswerBasis]) -> dict[AnswerSource, AnswerBasis]:
+def _by_source(stale: _StaleFleets) -> dict[AnswerSource, AnswerBasis]:
     return {fleet.source: basis for fleet, basis in stale.items()}

@@ -16,6 +16,9 @@ from supportable.facts.catalogue import per_catalogue
 from supportable.fleet.inventory.mapping.known_exports import export_pattern, known_exports
 from supportable.policy.tables.exports import ROLES, ExportFormat, exports
 
+ColumnsByRole = Mapping[str, Sequence[str]]
+"""The columns that may have each role, such as `product`."""
+
 _TRAILING_NAME = re.compile(r"(?i)(?<=\w)(\.| - | |_)(name|nom|nombre|nome|naam|nazwa)$")
 """The end of "Server name" or "Clusters - Name", in several languages."""
 _HEADERS_CACHED = 4096

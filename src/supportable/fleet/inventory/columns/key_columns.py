@@ -12,6 +12,7 @@ from collections.abc import Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, NOT_CLUSTERED
 from supportable.fleet.inventory.row_kinds import FOOTER_PATTERN, has_no_text
 from supportable.formatting.numbers import many
@@ -42,7 +43,7 @@ class KeyProposal(NamedTuple):
         return self.machine not in self.key
 
 
-def propose_key(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> KeyProposal | None:
+def propose_key(roles: ColumnsByRole, rows: Sequence[SampleRow]) -> KeyProposal | None:
     """Return the key that fits the rows, or `None` if no column identifies a machine or a cluster.
 
     `roles` has the candidate columns for "cluster", "machine", "customer" and "system" (operating system), most likely first.

@@ -23,6 +23,7 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
 from supportable.fleet.inventory.columns import header_roles, value_roles
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.mapping import cell_values
 
@@ -82,7 +83,7 @@ class NameStrategy(NamedTuple):
         return texts
 
 
-def choose_strategies(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], headers: Sequence[str]) -> dict[str, NameStrategy]:
+def choose_strategies(roles: ColumnsByRole, rows: Sequence[SampleRow], headers: Sequence[str]) -> dict[str, NameStrategy]:
     """Return the best strategy for each role that has one. No column is used for two roles."""
     strategies: dict[str, NameStrategy] = {}
     for role in value_roles.TABLE_BY_ROLE:
@@ -113,7 +114,7 @@ def _add_further_fields(strategy: NameStrategy, rows: Sequence[SampleRow]) -> Na
 
 
 def find_extra_strategies(
-    profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]
+    profiles: Sequence[ColumnProfile], roles: ColumnsByRole, rows: Sequence[SampleRow]
 ) -> Iterator[tuple[str, NameStrategy]]:
     """Yield a role and a strategy for each of these unused columns in which a cell names a release."""
     unused = [profile.name for profile in profiles]
@@ -186,7 +187,7 @@ def _read_with_versions(role: str, profile: ColumnProfile, versions: Sequence[st
     return best._replace(unrecognised=_count_unrecognised(role, _read_texts(role, best, rows), {WORKLOAD_PRODUCT}))
 
 
-def _best_strategy(role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], headers: Sequence[str]) -> NameStrategy | None:
+def _best_strategy(role: str, roles: ColumnsByRole, rows: Sequence[SampleRow], headers: Sequence[str]) -> NameStrategy | None:
     """Return the strategy that yields the most releases, then names, then facts. A matching header doubles the first two."""
     matching_headers = header_roles.guess_roles(headers).get(role, ())
     # A text counts as recognised if it gives one of these fields.
@@ -229,9 +230,7 @@ def _count_unrecognised(
     return tuple(unrecognised.most_common())
 
 
-def _list_candidates(
-    role: str, roles: Mapping[str, Sequence[str]], headers: Sequence[str], rows: Sequence[SampleRow]
-) -> Iterator[NameStrategy]:
+def _list_candidates(role: str, roles: ColumnsByRole, headers: Sequence[str], rows: Sequence[SampleRow]) -> Iterator[NameStrategy]:
     """Yield the strategies to try for a role. Of two with the same score, the earlier one wins."""
     columns = list(roles.get(role, ()))
     if role == "platform":
@@ -262,7 +261,7 @@ def _list_candidates(
 
 
 def _list_major_and_minor_candidates(
-    role: str, columns: Sequence[str], roles: Mapping[str, Sequence[str]], headers: Sequence[str]
+    role: str, columns: Sequence[str], roles: ColumnsByRole, headers: Sequence[str]
 ) -> Iterator[NameStrategy]:
     """Yield the strategies of a name whose version stands in two columns: `RHEL`, `8` and `6` under `OS`, `OS Major` and `OS Minor`."""
     for major, minor in major_and_minor_columns(headers):
@@ -297,9 +296,7 @@ def major_and_minor_columns(headers: Sequence[str]) -> list[tuple[str, str]]:
     return [(name, minors[subject]) for name, subject in majors.items() if subject in minors]
 
 
-def _list_version_strategies(
-    role: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], headers: Sequence[str]
-) -> Iterator[NameStrategy]:
+def _list_version_strategies(role: str, roles: ColumnsByRole, rows: Sequence[SampleRow], headers: Sequence[str]) -> Iterator[NameStrategy]:
     """Yield strategies of version columns whose product is identified by their header, another header or the exporting tool."""
     if not rows:
         return
@@ -319,7 +316,7 @@ def _list_version_strategies(
                 yield strategy
 
 
-def _products_of_instances(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> list[str | None]:
+def _products_of_instances(roles: ColumnsByRole, rows: Sequence[SampleRow]) -> list[str | None]:
     # Instances, and the header of their column, are often named after the product.
     texts: list[str | None] = []
     for column in roles.get("instance", ()):

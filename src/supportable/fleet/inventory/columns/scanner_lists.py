@@ -7,10 +7,11 @@ A program is on several hosts, and has a version, a publisher or the name of a r
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.name_columns import NameStrategy, names_release, version_columns
 
@@ -29,7 +30,7 @@ class ProgramColumn(NamedTuple):
     is_certain: bool
 
 
-def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> ProgramColumn | None:
+def find_program_column(roles: ColumnsByRole, rows: Sequence[SampleRow]) -> ProgramColumn | None:
     """Return the column that may list installed programs. `roles` has the columns by what their headers and values suggest."""
     candidates = [*roles.get("program", ()), *roles.get("product", ())]
     # Of `Name` and `DisplayName`, the one with more different cells has the programs.
@@ -41,7 +42,7 @@ def find_program_column(roles: Mapping[str, Sequence[str]], rows: Sequence[Sampl
     return None
 
 
-def _guess_host_column(name: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> ProgramColumn | None:
+def _guess_host_column(name: str, roles: ColumnsByRole, rows: Sequence[SampleRow]) -> ProgramColumn | None:
     """Return the column `name` if its cells repeat, and may be the programs of a column of single words under an unknown header."""
     if len(rows) <= _ROWS_PER_NAME_MIN * len({row[name] for row in rows}):
         return None
@@ -54,7 +55,7 @@ def _guess_host_column(name: str, roles: Mapping[str, Sequence[str]], rows: Sequ
     return None
 
 
-def _test_program_column(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> ProgramColumn | None:
+def _test_program_column(name: str, host: str, roles: ColumnsByRole, rows: Sequence[SampleRow]) -> ProgramColumn | None:
     """Return the column `name` if it may have the programs of the machines in `host`. The first sign that fits decides."""
     pairs = {(row[host], row[name]) for row in rows if row[host] and row[name]}
     machines = {machine for machine, _ in pairs}
@@ -84,7 +85,7 @@ def _test_program_column(name: str, host: str, roles: Mapping[str, Sequence[str]
     return ProgramColumn(name, host, is_certain=False) if len(programs) > len(machines) else None
 
 
-def _has_several_systems(name: str, host: str, roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow]) -> bool:
+def _has_several_systems(name: str, host: str, roles: ColumnsByRole, rows: Sequence[SampleRow]) -> bool:
     """Whether the rows of one host have different operating systems, as its guests do."""
     for column in roles.get("system", ()):
         # These only seem to name operating systems: the vendor `CentOS`, and a `Caption` that repeats the program's name.

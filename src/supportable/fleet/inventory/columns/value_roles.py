@@ -13,6 +13,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from supportable.evidence.names import parse_names
 from supportable.fleet.inventory.columns import header_roles
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, indicates_virtual
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole
 from supportable.fleet.inventory.mapping.cell_values import CellFacts, is_placeholder, read_yes_or_no
 from supportable.fleet.inventory.mapping.known_exports import export_pattern
 from supportable.fleet.inventory.mapping.load import load_name_tables
@@ -58,7 +59,7 @@ def read_as_role(role: str, text: str, *, whole: bool = False) -> CellFacts:
     return table_of_role(role).meaning(text, whole=whole) or {}
 
 
-def without_columns(roles: Mapping[str, Sequence[str]], columns: Collection[str]) -> dict[str, list[str]]:
+def without_columns(roles: ColumnsByRole, columns: Collection[str]) -> dict[str, list[str]]:
     """Return the roles after these columns have lost theirs."""
     return {role: [name for name in names if name not in columns] for role, names in roles.items()}
 
@@ -145,7 +146,7 @@ def _add_versions(roles: dict[str, list[str]], profiles_by_name: Mapping[str, Co
             versions.extend(same_group[:1])
 
 
-def find_version_owner(name: str, subject: str, roles: Mapping[str, Sequence[str]], order: Sequence[str]) -> str | None:
+def find_version_owner(name: str, subject: str, roles: ColumnsByRole, order: Sequence[str]) -> str | None:
     """Return whose version a column holds: "system", "product", or `None` for anything else.
 
     `subject` is what its header has before "version", and `order` has all headers from left to right.

@@ -10,10 +10,10 @@ forms the same groups, such as that cluster's id, is rejected with it.
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
 
 from supportable.facts.fields import family_of
-from supportable.fleet.inventory.columns.header_roles import header_spellings, is_known_header, lists_guests
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole, header_spellings, is_known_header, lists_guests
 from supportable.fleet.inventory.columns.key_columns import SampleRow, names_cluster
 from supportable.fleet.inventory.mapping.known_exports import export_pattern
 
@@ -24,7 +24,7 @@ ReleaseByMachine = dict[str | None, object]
 
 
 def rejected_cluster_columns(
-    roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], os_releases: Sequence[object], headers: Sequence[str]
+    roles: ColumnsByRole, rows: Sequence[SampleRow], os_releases: Sequence[object], headers: Sequence[str]
 ) -> dict[str, str]:
     """Return the columns that do not identify failover clusters, with reasons. `os_releases` holds each row's release or `None`."""
     machines = [name for name in roles.get("machine", ()) if name not in roles.get("cluster", ())]

@@ -22,7 +22,14 @@ from supportable.facts.fields import FIELDS, fold_name
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns import value_roles
 from supportable.fleet.inventory.columns.field_columns import KNOWN_SHARE_MIN, ColumnProfile, FieldProposal, rate_field
-from supportable.fleet.inventory.columns.header_roles import guess_roles, header_words, is_about_other_thing, name_subject, subject_of
+from supportable.fleet.inventory.columns.header_roles import (
+    ColumnsByRole,
+    guess_roles,
+    header_words,
+    is_about_other_thing,
+    name_subject,
+    subject_of,
+)
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.name_columns import NameStrategy
 from supportable.fleet.inventory.mapping.cell_values import has_releases, is_placeholder, read_yes_or_no
@@ -46,7 +53,7 @@ class ColumnLine(NamedTuple):
     comment: str = ""
 
 
-def lines_of_strategies(strategies: Mapping[str, NameStrategy], roles: Mapping[str, Sequence[str]], row_kind: str) -> dict[str, ColumnLine]:
+def lines_of_strategies(strategies: Mapping[str, NameStrategy], roles: ColumnsByRole, row_kind: str) -> dict[str, ColumnLine]:
     """Return the lines of the system, the cluster software, the application and the hypervisor."""
     lines = {}
     for role, strategy in strategies.items():
@@ -111,9 +118,7 @@ def lines_of_fields(profiles: Sequence[ColumnProfile], row_kind: str) -> dict[st
     return lines
 
 
-def lines_of_flags(
-    roles: Mapping[str, Sequence[str]], rows: Sequence[SampleRow], row_kind: str, *, ask_software: bool
-) -> dict[str, ColumnLine]:
+def lines_of_flags(roles: ColumnsByRole, rows: Sequence[SampleRow], row_kind: str, *, ask_software: bool) -> dict[str, ColumnLine]:
     """Return the lines for yes/no columns: whether a machine is a domain controller and, with `ask_software`, whether it is clustered."""
     lines = {}
     for column in roles.get("domain controller", ())[:1]:
@@ -175,7 +180,7 @@ def with_updates_and_editions(
     others: Mapping[str, FieldProposal],
     profiles: Sequence[ColumnProfile],
     strategies: Mapping[str, NameStrategy],
-    roles: Mapping[str, Sequence[str]],
+    roles: ColumnsByRole,
 ) -> dict[str, FieldProposal]:
     """Return `others`, the field proposed for each column, with those for service packs, updates and editions added.
 

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, FieldProposal, propose_field
-from supportable.fleet.inventory.columns.header_roles import header_spellings, identify_export
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole, header_spellings, identify_export
 from supportable.fleet.inventory.columns.key_columns import KeyProposal, SampleRow, names_cluster, propose_key
 from supportable.fleet.inventory.columns.name_columns import RELEASE_FIELD_BY_ROLE, NameStrategy, choose_strategies, find_extra_strategies
 from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE, is_flag, read_as_role, roles_from_profiles, without_columns
@@ -175,7 +175,7 @@ def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[SampleRow]) -> 
     )
 
 
-def _find_installed_column(profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> str | None:
+def _find_installed_column(profiles: Sequence[ColumnProfile], roles: ColumnsByRole) -> str | None:
     """Return the column in which a scanner lists all installed software, with a row for each program or with all in one cell."""
     marked = [profile.name for profile in profiles if profile.lists_installed]
     # GLPI, which takes its data from an agent, writes all headers as `GROUP - FIELD`.
@@ -184,7 +184,7 @@ def _find_installed_column(profiles: Sequence[ColumnProfile], roles: Mapping[str
     return next(iter((*marked, *in_one_cell)), None)
 
 
-def _choose_labels(roles: Mapping[str, Sequence[str]], key: KeyProposal, rows: Sequence[SampleRow]) -> list[str]:
+def _choose_labels(roles: ColumnsByRole, key: KeyProposal, rows: Sequence[SampleRow]) -> list[str]:
     """Return the columns by which reports group systems. The first counts as the owner, so the environment is never the only one."""
 
     def first(columns: Iterable[str]) -> list[str]:
@@ -232,7 +232,7 @@ def _list_releases(role: str, strategies: Mapping[str, NameStrategy], rows: Sequ
 
 def _choose_instance_columns(
     key: KeyProposal,
-    roles: Mapping[str, Sequence[str]],
+    roles: ColumnsByRole,
     strategies: Mapping[str, NameStrategy],
     rows: Sequence[SampleRow],
     releases: Sequence[object],
@@ -265,7 +265,7 @@ def _write_cluster_name_line(column: str, rows: Sequence[SampleRow]) -> column_l
 
 def _key_from_profiles(
     profiles: Sequence[ColumnProfile],
-    roles: Mapping[str, Sequence[str]],
+    roles: ColumnsByRole,
     others: Mapping[str, FieldProposal],
     has_node_columns: bool,
     fullest: int,

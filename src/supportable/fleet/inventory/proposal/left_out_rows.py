@@ -13,6 +13,7 @@ from collections.abc import Mapping, Sequence
 from supportable.evidence.names.atoms import squash_name
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.shown_cells import show_cell
 from supportable.fleet.inventory.mapping.known_exports import find_desktop, known_exports
@@ -22,9 +23,7 @@ _ExcludedValues = Mapping[str, Mapping[str, int]]
 """For each column, the values that exclude a row, with their row counts."""
 
 
-def left_out_lines(
-    roles: Mapping[str, Sequence[str]], profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], system: str | None
-) -> list[str]:
+def left_out_lines(roles: ColumnsByRole, profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], system: str | None) -> list[str]:
     """Return the lines. `roles` lists the columns by what they seem to hold, and `system` is the column of operating systems."""
     values = {profile.name: profile.values for profile in profiles}
     templates, retired, desktops = {}, {}, {}

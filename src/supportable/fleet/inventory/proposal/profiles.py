@@ -8,7 +8,7 @@ Only the first rows are sampled, so rare values can be missed.
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import suppress
 from functools import partial
 from itertools import chain, islice
@@ -20,7 +20,7 @@ from supportable.fleet.answered import rank_counts
 from supportable.fleet.inventory.cells import count_texts, text_column
 from supportable.fleet.inventory.columns import name_columns
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
-from supportable.fleet.inventory.columns.header_roles import identify_export
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole, identify_export
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.scanner_lists import find_program_column, mark_programs
 from supportable.fleet.inventory.columns.secret_columns import describe_secret_columns
@@ -154,7 +154,7 @@ def count_machines_with_releases(inventory: Inventory) -> tuple[int, int]:
     return max((strategy.release_rows for strategy in strategies.values()), default=0), len(rows) - len(distinct_rows)
 
 
-def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles: Mapping[str, Sequence[str]]) -> Sequence[SampleRow]:
+def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles: ColumnsByRole) -> Sequence[SampleRow]:
     """Return the first rows of the columns that may have a role or hold versions."""
     column_names = [column for columns in roles.values() for column in columns]
     filled = [profile.name for profile in profiles if profile.values]
