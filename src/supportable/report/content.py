@@ -21,23 +21,9 @@ from supportable.facts.fields import LISTINGS, collect_hint
 from supportable.facts.truth import Truth
 from supportable.formatting.words import counted, day_in_words, days_in_words, joined, printable, shortened
 from supportable.report import content_parts
+from supportable.verdict import words
 from supportable.verdict.judge import Finding, Verdict
 from supportable.verdict.waivers import WaiverStatus
-from supportable.verdict.words import (
-    CONFIDENCE_WORDS,
-    cite_clause,
-    count_findings,
-    describe_revision,
-    describe_status,
-    describe_table_rows,
-    describe_unwaived,
-    describe_waiver_status,
-    list_applying_duties,
-    missing_contracts,
-    name_fact,
-    relevant_findings,
-    tier_in_words,
-)
 
 # Matches `2019-10-01`, `2019-10-01Z` and `2019-10-01+02:00`, but not the date in `note-2019-10-01`.
 _ISO_DATE = re.compile(r"(?<![\w/.@-])(\d{4}-(?:0[1-9]|1[0-2])-\d\d)(Z|[+-]\d\d:\d\d)?(?![\w/-])")
@@ -116,7 +102,7 @@ def _describe_waiver(waiver_status: WaiverStatus, judgement: Judgement) -> conte
     waiver = waiver_status.waiver
     details = f"{issuer_name(waiver.issuer)}, {waiver.reference}, " + _long_dates(f"granted {waiver.granted} until {waiver.until}")
     details += f", approved by {waiver.approver}: {waiver.reason}"
-    state = describe_waiver_status(waiver_status, judgement.verdicts)
+    state = words.describe_waiver_status(waiver_status, judgement.verdicts)
     return content_parts.WaiverEntry(
         clause=printable(waiver.clause),
         state=printable(_long_dates(state)),
@@ -131,7 +117,7 @@ def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: b
     is_vendors_wording = verdict.decided and verdict.applies and verdict.without_waivers is None
     return content_parts.IssuerReport(
         issuer=printable(issuer_name(verdict.issuer)),
-        answer=describe_status(verdict),
+        answer=words.describe_status(verdict),
         tone=tone_of(verdict),
         label=printable(verdict.label),
         own_words=is_vendors_wording,
@@ -150,8 +136,8 @@ def _issuer_report(verdict: Verdict, every_clause: bool, with_excluding_facts: b
         rows=tuple(map(_row, verdict.findings)) if every_clause else (),
         documents=_documents(verdict) if every_clause else (),
         documents_judged=len(verdict.cited),
-        tally=count_findings(verdict),
-        without_waivers=printable(describe_unwaived(verdict)),
+        tally=words.count_findings(verdict),
+        without_waivers=printable(words.describe_unwaived(verdict)),
     )
 
 
@@ -174,7 +160,7 @@ def _recommendations(verdict: Verdict) -> Iterator[content_parts.Recommendation]
 
 
 def _statements(verdict: Verdict) -> Iterator[content_parts.ClauseSentence]:
-    for finding in relevant_findings(verdict):
+    for finding in words.relevant_findings(verdict):
         clause = finding.clause
         if clause.kind == "statement" and finding.outcome == "true" and not clause.part_of:
             yield content_parts.ClauseSentence(clause.id, printable(clause.says))
@@ -199,16 +185,16 @@ def _list_reasons(verdict: Verdict) -> tuple[content_parts.ClauseReason, ...]:
 
 def _reason(finding: Finding, *, can_fail: bool) -> content_parts.ClauseReason:
     tier = finding.pack.tier(finding.clause.caps or "")
-    quote, place = cite_clause(finding.clause, finding.pack)
+    quote, place = words.cite_clause(finding.clause, finding.pack)
     says = finding.clause.says
     if finding.outcome == "false" and not finding.error:
         says = describe_failure(finding.clause, finding.pack, finding.explainer.deployment)
     is_unknown = finding.outcome == "unknown"
     failing_facts = list_failing_facts(finding) if is_unknown else ()
-    related_rows = describe_table_rows(finding, if_it_applies=bool(failing_facts))
+    related_rows = words.describe_table_rows(finding, if_it_applies=bool(failing_facts))
     level = label = status = ""
     if can_fail:
-        level, label, status = tier.level.word, printable(tier.label), tier_in_words(tier)
+        level, label, status = tier.level.word, printable(tier.label), words.tier_in_words(tier)
     return content_parts.ClauseReason(
         facts=() if is_unknown else fact_lines(finding.facts),
         missing=list_gaps(finding.missing),
@@ -278,7 +264,7 @@ def _put_scope_first(deciding: list[content_parts.MissingFact], verdict: Verdict
 
 def _parties(verdict: Verdict) -> tuple[content_parts.PartyDuties, ...]:
     by_party: dict[str, list[content_parts.ClauseSentence]] = {}
-    for party, text, finding in list_applying_duties(verdict):
+    for party, text, finding in words.list_applying_duties(verdict):
         name = f"{issuer_name(verdict.issuer)} support" if party == "support-provider" else party.replace("-", " ").capitalize()
         by_party.setdefault(printable(name), []).append(content_parts.ClauseSentence(finding.clause.id, printable(text)))
     return tuple(content_parts.PartyDuties(name, tuple(acts)) for name, acts in by_party.items())
@@ -304,10 +290,10 @@ def _documents(verdict: Verdict) -> tuple[content_parts.DocumentEntry, ...]:
             texts_by_id[document.id] = content_parts.DocumentEntry(
                 id=printable(document.id),
                 title=printable(document.title),
-                date=printable(_long_dates(describe_revision(document))),
+                date=printable(_long_dates(words.describe_revision(document))),
                 retrieved=printable(_long_dates(document.retrieved)),
                 address=printable(document.address),
-                note=printable("; ".join(filter(None, (CONFIDENCE_WORDS[document.confidence], document.note)))),
+                note=printable("; ".join(filter(None, (words.CONFIDENCE_WORDS[document.confidence], document.note)))),
             )
     return tuple(texts_by_id.values())
 
@@ -317,15 +303,20 @@ def describe_outcome(finding: Finding) -> str:
     can_be_met = finding.clause.kind in ("requirement", "recommendation")
     if finding.harmless:
         return "not checked, cannot fail"
-    words = {"true": "met" if can_be_met else "in effect", "false": "failed", "unknown": "not checked", "not-applicable": "does not apply"}
-    return words[finding.outcome]
+    outcome_words = {
+        "true": "met" if can_be_met else "in effect",
+        "false": "failed",
+        "unknown": "not checked",
+        "not-applicable": "does not apply",
+    }
+    return outcome_words[finding.outcome]
 
 
 def describe_advice_state(finding: Finding) -> str:
     """Return whether a recommendation is known not to be followed, with the rows of tables that have ended and the contracts it lacks."""
     if finding.outcome != "false":
         return "not checked"
-    return "; ".join(("not followed", *describe_table_rows(finding), *missing_contracts(finding)))
+    return "; ".join(("not followed", *words.describe_table_rows(finding), *words.missing_contracts(finding)))
 
 
 def deciding_sentence(verdict: Verdict) -> str:
@@ -356,7 +347,7 @@ def fact_lines(reads: Iterable[FactUsed]) -> tuple[content_parts.FactLine, ...]:
     """Return facts with the same field and value as one line, in the order in which they were first read."""
     by_fact: dict[tuple[str, str], list[content_parts.FactSource]] = {}
     for read in reads:
-        name = name_fact(read) if read.field in LISTINGS else read.field
+        name = words.name_fact(read) if read.field in LISTINGS else read.field
         sources = [_describe_source(source, read.field) for source in read.fact.sources]
         place = content_parts.FactSource(printable(read.item or ""), tuple(dict.fromkeys(sources)))
         by_fact.setdefault((name, format_fact(read.fact)), []).append(place)

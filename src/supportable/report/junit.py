@@ -26,16 +26,7 @@ from supportable.evidence.waiver import Waiver
 from supportable.facts.fact import Source
 from supportable.facts.fields import collect_hint
 from supportable.formatting.words import printable
-from supportable.report.alerts import (
-    NO_FACTS_TEXT,
-    Alert,
-    alerts_of,
-    default_result,
-    explain_not_passed,
-    is_answered,
-    list_not_checked,
-    with_involved_vendors,
-)
+from supportable.report import alerts
 from supportable.report.content import describe_advice_state, describe_subject
 from supportable.report.sarif import JUDGED_KINDS
 from supportable.report.sarif_locations import locate_error, locate_finding
@@ -65,8 +56,8 @@ def render(judgement: Judgement, full: bool = False, outcome: GateResult | None 
 
 def _list_suites(judgement: Judgement, full: bool, outcome: GateResult | None, places: Mapping[str, str]) -> list[ElementTree.Element]:
     locate = partial(locate_finding, judgement, places=places)
-    if judgement.empty or (is_answered(judgement) and not full):
-        suites = list(_suites_of_answer(judgement, outcome or default_result(judgement), locate))
+    if judgement.empty or (alerts.is_answered(judgement) and not full):
+        suites = list(_suites_of_answer(judgement, outcome or alerts.default_result(judgement), locate))
     else:
         suites = [_strict_suite(verdict, judgement, locate) for verdict in judgement.verdicts]
     return suites or [
@@ -114,25 +105,25 @@ def render_suites(name: str, suites: Sequence[ElementTree.Element]) -> str:
 
 
 def _suites_of_answer(judgement: Judgement, outcome: GateResult, locate: Locate) -> Iterator[ElementTree.Element]:
-    answer, alerts = judgement.answer, alerts_of(judgement)
-    headline = answer.headline if answer is not None else NO_FACTS_TEXT
+    answer, all_alerts = judgement.answer, alerts.alerts_of(judgement)
+    headline = answer.headline if answer is not None else alerts.NO_FACTS_TEXT
     properties = _properties(judgement, answer.status if answer is not None else "nothing", headline)
-    worst = next((alert.level for alert in alerts if alert.level), "unknown")
+    worst = next((alert.level for alert in all_alerts if alert.level), "unknown")
     overall_result = _PASSED if outcome == GateResult.MET else CaseResult("failure", worst, headline)
-    reasons = [alert.text for alert in alerts]
-    if why_not_accepted := explain_not_passed(judgement, outcome):
+    reasons = [alert.text for alert in all_alerts]
+    if why_not_accepted := alerts.explain_not_passed(judgement, outcome):
         reasons.append(why_not_accepted)
-    first_finding = alerts[0].finding if alerts else None
+    first_finding = all_alerts[0].finding if all_alerts else None
     cases = [_case("supportable", "answer", overall_result, reasons, locate(first_finding))]
-    cases += [_alert_case(alert, outcome, locate) for alert in alerts if alert.problem is None]
+    cases += [_alert_case(alert, outcome, locate) for alert in all_alerts if alert.problem is None]
     details = [*answer.details, *(row.sentence for row in describe_stack(answer))] if answer else []
-    notes = [headline, *details, *_list_notes(with_involved_vendors(judgement), list_not_checked(judgement))]
+    notes = [headline, *details, *_list_notes(alerts.with_involved_vendors(judgement), alerts.list_not_checked(judgement))]
     yield _suite("supportable", properties, cases, notes)
     if answer is None:
         return
     for verdict in judgement.verdicts:
         vendor_cases = []
-        for alert in alerts:
+        for alert in all_alerts:
             if alert.problem and alert.problem.issuer == verdict.issuer:
                 vendor_cases.append(_alert_case(alert, outcome, locate))
         vendor_cases += _passed_cases(answer, verdict)
@@ -140,7 +131,7 @@ def _suites_of_answer(judgement: Judgement, outcome: GateResult, locate: Locate)
             yield _suite(verdict.issuer, properties, vendor_cases, [headline])
 
 
-def _alert_case(alert: Alert, outcome: GateResult, locate: Locate) -> ElementTree.Element:
+def _alert_case(alert: alerts.Alert, outcome: GateResult, locate: Locate) -> ElementTree.Element:
     result = CaseResult("skipped" if outcome == GateResult.MET else "failure", alert.level or "unknown", alert.text)
     if alert.problem is None:
         return _case("supportable", f"{alert.rule}: {alert.about}" if alert.about else alert.rule, result, alert.details, locate(None))

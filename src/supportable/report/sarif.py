@@ -30,18 +30,7 @@ from supportable.evidence.output.formatting import format_fact
 from supportable.facts.fields import collect_hint
 from supportable.formatting.words import printable
 from supportable.policy.engine.clauses import Clause, Level, Pack
-from supportable.report.alerts import (
-    NO_ANSWER,
-    NO_FACTS_TEXT,
-    OWN_RULES,
-    Alert,
-    alerts_of,
-    describe_beyond_limits,
-    explain_not_passed,
-    is_answered,
-    list_not_checked,
-    with_involved_vendors,
-)
+from supportable.report import alerts
 from supportable.report.content import describe_advice_state, describe_subject
 from supportable.report.sarif_locations import ROOT, SystemFiles, artifact_location, locate_error, location_keys
 from supportable.verdict.judge import Finding, Verdict
@@ -79,9 +68,9 @@ def build_run(judgement: Judgement, full: bool, places: Mapping[str, str], outco
     deployment's own path there, if any: it identifies the deployment, because names need not be unique.
     """
     files, answer = SystemFiles(judgement, places, path), judgement.answer
-    if is_answered(judgement) and not full:
+    if alerts.is_answered(judgement) and not full:
         rules, results = _convert_answer(judgement, files)
-        notifications = list(_notifications(with_involved_vendors(judgement), list_not_checked(judgement), files, outcome))
+        notifications = list(_notifications(alerts.with_involved_vendors(judgement), alerts.list_not_checked(judgement), files, outcome))
     else:
         rules, results = _convert_verdicts(judgement, files, full=full)
         notifications = list(_notifications(judgement, list_unchecked_sources(judgement), files, outcome))
@@ -97,7 +86,7 @@ def build_run(judgement: Judgement, full: bool, places: Mapping[str, str], outco
     category = path if path not in ("", ".") else judgement.deployment.name.replace("/", "-")
     automation: dict[str, Any] = {"id": f"supportable/{printable(category)}/"}
     if answer is not None or judgement.empty:
-        automation["description"] = _message(answer.headline if answer is not None else NO_FACTS_TEXT)
+        automation["description"] = _message(answer.headline if answer is not None else alerts.NO_FACTS_TEXT)
     successful = all(entry["level"] != "error" for entry in notifications)
     return {"properties": properties, "automationDetails": automation, **_make_run(rules, results, notifications, successful=successful)}
 
@@ -106,7 +95,7 @@ def build_failed_run(path: str, error: SupportableError) -> dict[str, Any]:
     """Return the run of a deployment that could not be checked: one alert."""
     line = locate_error(path, error).line
     result = {
-        "ruleId": NO_ANSWER,
+        "ruleId": alerts.NO_ANSWER,
         "kind": "fail",
         "level": "error",
         "message": _message(f"Could not be checked: {'; '.join(str(error).splitlines())}"),
@@ -114,7 +103,7 @@ def build_failed_run(path: str, error: SupportableError) -> dict[str, Any]:
     }
     return {
         "properties": {"answer": None, "path": path},
-        **_make_run([_rule_of_alert(Alert(NO_ANSWER, ""))], [result], [], successful=False),
+        **_make_run([_rule_of_alert(alerts.Alert(alerts.NO_ANSWER, ""))], [result], [], successful=False),
     }
 
 
@@ -185,11 +174,11 @@ def _answer_summary(answer: Answer) -> dict[str, Any]:
 
 
 def _convert_answer(judgement: Judgement, files: SystemFiles) -> tuple[list[dict[str, Any]], list[dict[str, Any]]]:
-    alerts = alerts_of(judgement)
-    rules = {alert.rule: _rule_of_alert(alert) for alert in alerts}
+    all_alerts = alerts.alerts_of(judgement)
+    rules = {alert.rule: _rule_of_alert(alert) for alert in all_alerts}
     results = []
     seen: Counter[str] = Counter()
-    for alert in alerts:
+    for alert in all_alerts:
         identity: tuple[str, ...] = (alert.about,)
         if alert.finding:
             identity = (alert.finding.pack.issuer, alert.finding.pack.id)
@@ -214,12 +203,12 @@ def _convert_answer(judgement: Judgement, files: SystemFiles) -> tuple[list[dict
     return list(rules.values()), results
 
 
-def _rule_of_alert(alert: Alert) -> dict[str, Any]:
+def _rule_of_alert(alert: alerts.Alert) -> dict[str, Any]:
     if alert.finding is not None:
         # Code scanning uses the short description as the title of the alert.
         clause = alert.finding.clause
         return _rule_of_clause(clause, alert.finding.pack) | {"shortDescription": _message(f"Not met: {clause.says}")}
-    text = _message(OWN_RULES.get(alert.rule, alert.text))
+    text = _message(alerts.OWN_RULES.get(alert.rule, alert.text))
     return {"id": alert.rule, "shortDescription": text, "fullDescription": text, "help": text, "defaultConfiguration": {"level": "note"}}
 
 
@@ -327,8 +316,8 @@ def _notifications(
     judgement: Judgement, unchecked: Sequence[tuple[str, str]], files: SystemFiles, outcome: GateResult | None
 ) -> Iterator[dict[str, Any]]:
     """Yield what the user should know beside the results: unaccepted assumptions, unread files, void waivers, gaps and broken rules."""
-    if reason := explain_not_passed(judgement, outcome):
-        yield _notification("not-judged" if describe_beyond_limits(judgement, outcome) else "assumptions", "warning", reason)
+    if reason := alerts.explain_not_passed(judgement, outcome):
+        yield _notification("not-judged" if alerts.describe_beyond_limits(judgement, outcome) else "assumptions", "warning", reason)
     for unread in judgement.unread:
         location = {"physicalLocation": {"artifactLocation": files.artifact(unread.file)}}
         yield {**_notification("unread-file", "warning", f"Not read: {unread.file}: {unread.reason}"), "locations": [location]}

@@ -22,20 +22,7 @@ from supportable.evidence.names import issuer_name
 from supportable.fleet import results, statement
 from supportable.fleet.advised import split_advice
 from supportable.fleet.engines.answers import LISTED_MAX
-from supportable.fleet.reports import diff_words, summary, words
-from supportable.fleet.reports.headline import (
-    check_headline,
-    data_caveats,
-    describe_drop,
-    describe_fixes,
-    describe_next_end,
-    describe_no_release,
-    describe_problem,
-    drops_without_end_of_support,
-    introduce_forecast,
-    list_headline_caveats,
-    open_points,
-)
+from supportable.fleet.reports import diff_words, headline, summary, words
 from supportable.fleet.reports.pictures import curve
 from supportable.fleet.workbooks.sheet_rows import list_sheet_rows
 from supportable.formatting.charts import BarSegment, bar
@@ -88,11 +75,11 @@ _STATEMENT_VALUES: Mapping[str, Any] = {
 
 def render_check(result: results.FleetCheck) -> str:
     """Render `fleet check`: a first page with one chart and three actions, then the systems, problems, owners and data quality."""
-    answers, no_release_note = result.answers, describe_no_release(result.report)
-    caveats = list(data_caveats(result.report))
+    answers, no_release_note = result.answers, headline.describe_no_release(result.report)
+    caveats = list(headline.data_caveats(result.report))
     # Notes on the data go below the chart, unless they explain why there is no result.
     above, below = (caveats, []) if no_release_note or answers is None else ([], caveats)
-    opening, notes_with_advice = split_advice(list_headline_caveats(result))
+    opening, notes_with_advice = split_advice(headline.list_headline_caveats(result))
     missing = list(summary.describe_missing_data(result.report)) if below else []
     has_problems = bool(answers and answers.problems)
     unfolded_groups = URGENT if answers and can_name_all_urgent(answers.urgency) else ()
@@ -111,11 +98,11 @@ def render_check(result: results.FleetCheck) -> str:
         all=whole_fleet,
         owners=owners,
         unread=no_release_note is not None and not has_problems,
-        describe_problem=describe_problem,
-        describe_fixes=describe_fixes,
-        open_points=open_points,
-        headline=check_headline(result),
-        beside=[*opening, *above, *describe_next_end(result)],
+        describe_problem=headline.describe_problem,
+        describe_fixes=headline.describe_fixes,
+        open_points=headline.open_points,
+        headline=headline.check_headline(result),
+        beside=[*opening, *above, *headline.describe_next_end(result)],
         missing=missing,
         below=[*notes_with_advice, *below],
         days=days_in_words(result.as_of, result.known),
@@ -149,18 +136,18 @@ def render_statement(systems: Sequence[statement.ListedSystem], as_of: str, note
 
 def render_forecast(result: results.FleetForecast) -> str:
     """Render `fleet forecast`: the levels over time, and the dates on which they change."""
-    (headline, *beside), notes_with_advice = split_advice(introduce_forecast(result))
-    drops = [(describe_drop(issuer, turn), turn) for issuer, turn in drops_without_end_of_support(result)]
+    (opening, *beside), notes_with_advice = split_advice(headline.introduce_forecast(result))
+    drops = [(headline.describe_drop(issuer, turn), turn) for issuer, turn in headline.drops_without_end_of_support(result)]
     return _render_page(
         "fleet/reports/forecast.html.jinja",
         result,
         curve=curve,
         levels_shown=_levels_shown,
         reports=(("", result.report),),
-        headline=headline,
+        headline=opening,
         dates_as_of=result.answers.dates_as_of if result.answers else "",
         beside=[*beside, *summary.describe_missing_data(result.report)],
-        below=[*notes_with_advice, *data_caveats(result.report)],
+        below=[*notes_with_advice, *headline.data_caveats(result.report)],
         falls=drops,
         lasting=lambda loss: _support_period_bar(result, loss.day),
     )
@@ -169,12 +156,12 @@ def render_forecast(result: results.FleetForecast) -> str:
 def render_diff(result: results.FleetDiff) -> str:
     """Render `fleet diff`: the systems that changed, and then each vendor's levels with the responsible causes and clauses."""
     places = [""] if len(result.reports) == 1 else [result.before.where, result.after.where]
-    headline, *beside = diff_words.introduce_diff(result)
+    opening, *beside = diff_words.introduce_diff(result)
     reports = tuple(zip(places, result.reports, strict=False))
     return _render_page(
         "fleet/reports/diff.html.jinja",
         result,
-        headline=headline,
+        headline=opening,
         beside=[*beside, *diff_words.list_remarks(result), *diff_words.describe_gate(result)],
         rows=diff_words.list_rows(result.systems, each=len(result.systems) <= LISTED_AT_MOST),
         reports=reports,

@@ -19,17 +19,7 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Iterator, Sequence
 
-from supportable.plan.path.actions import (
-    Action,
-    RolloutCost,
-    RolloutOptions,
-    after_validation,
-    after_work,
-    candidate_sets,
-    list_joint_changes,
-    move_node,
-    with_station,
-)
+from supportable.plan.path import actions
 from supportable.plan.path.simulation import Simulation
 from supportable.plan.path.tasks import NodeState, RolloutPoint, RolloutTask, Violations
 
@@ -39,10 +29,10 @@ KINDS_MAX = 3
 PARTS_MAX = 2
 """A pilot node is split off only while its group has fewer states than this."""
 
-Candidate = tuple[Action, RolloutPoint, RolloutCost]
+Candidate = tuple[actions.Action, RolloutPoint, actions.RolloutCost]
 """An action, the point that it leads to, and its cost."""
 
-_VALIDATION_RUN = Action()
+_VALIDATION_RUN = actions.Action()
 
 
 class NextActions:
@@ -59,30 +49,30 @@ class NextActions:
     def is_node_done(self, state: NodeState) -> bool:
         return has_reached(state.progress, self.goals_by_group[state.group])
 
-    def list_at(self, point: RolloutPoint, options: RolloutOptions) -> Iterator[Candidate]:
+    def list_at(self, point: RolloutPoint, options: actions.RolloutOptions) -> Iterator[Candidate]:
         """Yield the candidates. Their order decides between routes of equal cost."""
         yield from self._whole_changes(point, options)
         if options.second_machines:
             yield from self._cutover(point)
         yield from self._node_changes(point, options)
         if point.records.open and self.tasks.run is not None:
-            after = point._replace(records=after_validation(point.records))
+            after = point._replace(records=actions.after_validation(point.records))
             violations = self.simulation.evaluate(after)
             if not violations.broken:
                 yield _VALIDATION_RUN, after, _cost_of_step(violations)
 
     # Changes that take one step.
 
-    def _whole_changes(self, point: RolloutPoint, options: RolloutOptions) -> Iterator[Candidate]:
+    def _whole_changes(self, point: RolloutPoint, options: actions.RolloutOptions) -> Iterator[Candidate]:
         changes_by_task = []
         for position, (task, progress) in enumerate(zip(self.tasks.whole, point.whole, strict=True)):
             stations_ahead = range(progress + 1, len(task.stations) + 1)
             if stations_ahead and not self._is_obsolete(task, point) and self._has_prerequisites(task, point):
                 changes_by_task.append([(position, station) for station in stations_ahead])
-        actions = [Action(whole=(change,)) for changes in changes_by_task for change in changes]
+        candidates = [actions.Action(whole=(change,)) for changes in changes_by_task for change in changes]
         if options.joint:
-            actions += [Action(whole=changes) for changes in list_joint_changes(changes_by_task)]
-        for action in actions:
+            candidates += [actions.Action(whole=changes) for changes in actions.list_joint_changes(changes_by_task)]
+        for action in candidates:
             yield from self._try_single_step(point, action, outages=0)
 
     def _is_obsolete(self, task: RolloutTask, point: RolloutPoint) -> bool:
@@ -110,7 +100,7 @@ class NextActions:
         """Yield the action that does all remaining work at once."""
         whole = tuple((position, goal) for position, goal in enumerate(self.whole_goal) if point.whole[position] < goal)
         parts = [
-            Action(old=state, new=NodeState(state.group, self.goals_by_group[state.group]), node_count=count)
+            actions.Action(old=state, new=NodeState(state.group, self.goals_by_group[state.group]), node_count=count)
             for state, count in point.nodes
             if not self.is_node_done(state)
         ]
@@ -118,7 +108,7 @@ class NextActions:
             outages = sum(part.node_count for part in parts if self.simulation.takes_out(part))
             yield from self._try_single_step(point, _merge_parts(parts)._replace(whole=whole, together=True), outages)
 
-    def _try_single_step(self, point: RolloutPoint, action: Action, outages: int) -> Iterator[Candidate]:
+    def _try_single_step(self, point: RolloutPoint, action: actions.Action, outages: int) -> Iterator[Candidate]:
         after = self.simulation.after(point, action)
         violations = self.simulation.evaluate(after)
         if violations.broken:
@@ -128,7 +118,7 @@ class NextActions:
 
     # Changes node by node.
 
-    def _node_changes(self, point: RolloutPoint, options: RolloutOptions) -> Iterator[Candidate]:
+    def _node_changes(self, point: RolloutPoint, options: actions.RolloutOptions) -> Iterator[Candidate]:
         pending = {state: count for state, count in point.nodes if self._has_work(state)}
         if len(pending) > KINDS_MAX:
             for action in self._actions_over_all_states(pending):
@@ -141,9 +131,9 @@ class NextActions:
             sizes = dict.fromkeys((count, 1, count - 1) if may_split else (count,))
             for new in self._next_states(state):
                 for size in sizes:
-                    yield from self._try_rolling(point, Action(old=state, new=new, node_count=size))
+                    yield from self._try_rolling(point, actions.Action(old=state, new=new, node_count=size))
                 if options.pilots:
-                    yield from self._work_during_outage(point, Action(old=state, new=new, node_count=1))
+                    yield from self._work_during_outage(point, actions.Action(old=state, new=new, node_count=1))
 
     def _has_work(self, state: NodeState) -> bool:
         """Whether the nodes in a state have a task to finish, or a detour that they may take."""
@@ -152,14 +142,14 @@ class NextActions:
         node = self.tasks.groups[state.group][0]
         return any(task.is_detour and node in task.nodes for task in self.tasks.on_nodes)
 
-    def _try_rolling(self, point: RolloutPoint, action: Action) -> Iterator[Candidate]:
+    def _try_rolling(self, point: RolloutPoint, action: actions.Action) -> Iterator[Candidate]:
         """Yield a rolling change as it is and, if there is anything to validate, with a validation run after each node."""
         variants = [action]
-        records = after_work(point.records, self.simulation.tasks_advanced_by(action), self.tasks)
+        records = actions.after_work(point.records, self.simulation.tasks_advanced_by(action), self.tasks)
         if records.open and self.tasks.run is not None:
             variants.append(_merge_parts([part._replace(run_each=True) for part in action.parts]))
         for variant in variants:
-            after, total = point, RolloutCost()
+            after, total = point, actions.RolloutCost()
             for part in variant.parts:
                 cost = self.simulation.roll(after, part)
                 if cost is None:
@@ -168,40 +158,40 @@ class NextActions:
             else:
                 yield variant, after, total
 
-    def _work_during_outage(self, point: RolloutPoint, action: Action) -> Iterator[Candidate]:
+    def _work_during_outage(self, point: RolloutPoint, action: actions.Action) -> Iterator[Candidate]:
         """Yield outages of one node during which a deployment-wide change, or a setting on all other nodes, is made."""
         if not self.simulation.takes_out(action):
             return
-        with_node_out = move_node(point, old=action.old, new=None)
+        with_node_out = actions.move_node(point, old=action.old, new=None)
         on_leaving = self.simulation.evaluate(with_node_out)
         if on_leaving.broken:
             return
-        nested_candidates = list(self._whole_changes(with_node_out, RolloutOptions()))
+        nested_candidates = list(self._whole_changes(with_node_out, actions.RolloutOptions()))
         for setting in self._list_online_changes(with_node_out):
             variants = list(self._try_rolling(with_node_out, setting))
             nested_candidates += variants[:1]  # Validate after each node only if the change is not allowed without.
         for nested, after_nested, nested_cost in nested_candidates:
-            with_node_back = move_node(after_nested, old=None, new=action.old)
+            with_node_back = actions.move_node(after_nested, old=None, new=action.old)
             after = self.simulation.after(with_node_back, action)
             on_rejoining = self.simulation.evaluate(after)
             if not on_rejoining.broken:
                 cost_of_outage = _cost_of_step(on_leaving, outages=1).plus(_cost_of_step(on_rejoining))
                 yield action._replace(inside=(nested,)), after, nested_cost.plus(cost_of_outage)
 
-    def _list_online_changes(self, point: RolloutPoint) -> Iterator[Action]:
+    def _list_online_changes(self, point: RolloutPoint) -> Iterator[actions.Action]:
         """Yield each task that needs no outage, on all nodes that need it, whatever their state."""
         for position, task in enumerate(self.tasks.on_nodes):
             if task.takes_out:
                 continue
             parts = []
             for state, count in point.nodes:
-                new = NodeState(state.group, with_station(state.progress, position, task.aim))
+                new = NodeState(state.group, actions.with_station(state.progress, position, task.aim))
                 if new in self._next_states(state):
-                    parts.append(Action(old=state, new=new, node_count=count))
+                    parts.append(actions.Action(old=state, new=new, node_count=count))
             if parts:
                 yield _merge_parts(parts)
 
-    def _actions_over_all_states(self, counts: dict[NodeState, int]) -> Iterator[Action]:
+    def _actions_over_all_states(self, counts: dict[NodeState, int]) -> Iterator[actions.Action]:
         """Yield each set of work that some node can get, as a rolling change over all nodes that can get it."""
         work_sets = []
         for state in counts:
@@ -215,7 +205,7 @@ class NextActions:
                 progress = tuple(max(station, targets.get(position, 0)) for position, station in enumerate(state.progress))
                 new = NodeState(state.group, progress)
                 if new in self._next_states(state):
-                    parts.append(Action(old=state, new=new, node_count=count))
+                    parts.append(actions.Action(old=state, new=new, node_count=count))
             yield _merge_parts(parts)
 
     # What one visit to a node can do.
@@ -238,7 +228,7 @@ class NextActions:
             furthest = len(task.stations) if can_advance else station
             reachable.append(range(station, furthest + 1))
             all_work_done.append(station if task.is_detour else furthest)
-        for progress in candidate_sets(reachable, state.progress, tuple(all_work_done)):
+        for progress in actions.candidate_sets(reachable, state.progress, tuple(all_work_done)):
             if progress != state.progress and self._fits_one_visit(state, progress):
                 yield NodeState(state.group, progress)
 
@@ -259,9 +249,9 @@ class NextActions:
         return all(numbers.isdisjoint(task.obsolete_after) for task in advanced)
 
 
-def _cost_of_step(violations: Violations, outages: int = 0) -> RolloutCost:
+def _cost_of_step(violations: Violations, outages: int = 0) -> actions.RolloutCost:
     """Return the cost of one step. It is below the target level if it leaves a requirement unmet."""
-    return RolloutCost(below=int(bool(violations.blocking)), interruptions=outages, steps=1)
+    return actions.RolloutCost(below=int(bool(violations.blocking)), interruptions=outages, steps=1)
 
 
 def has_reached(progress: Sequence[int], goal: Sequence[int]) -> bool:
@@ -269,6 +259,6 @@ def has_reached(progress: Sequence[int], goal: Sequence[int]) -> bool:
     return all(station == goal_station or not goal_station for station, goal_station in zip(progress, goal, strict=True))
 
 
-def _merge_parts(parts: Sequence[Action]) -> Action:
+def _merge_parts(parts: Sequence[actions.Action]) -> actions.Action:
     """Return one action that does the same work on nodes in several states."""
     return parts[0]._replace(then=tuple(parts[1:]))

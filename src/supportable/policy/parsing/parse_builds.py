@@ -4,23 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from supportable.facts.builds import (
-    BUILDS,
-    CUMULATIVE_UPDATE,
-    DIRECTORY_BUILD,
-    LEVELS,
-    NODE_BUILD,
-    PREVIEW,
-    ROLLUP,
-    SERVICE_PACK,
-    VERSION,
-    Build,
-    BuildLookup,
-    BuildNumbers,
-    ReleaseBuilds,
-    build_numbers,
-    dotted,
-)
+from supportable.facts import builds
 from supportable.facts.conditions import All, Condition, Is, Order
 from supportable.facts.derived import DerivationRule
 from supportable.facts.fact import ABSENT
@@ -39,14 +23,14 @@ RELEASE_BUILDS: Keys = {"product": required(TEXT), "release": required(TEXT), "a
 _RELEASE_REASONS = ("the version number identifies the release", "the version begins with the release")
 _BUILD_REASONS = ("the build number determines it", "the build belongs to it")
 _NODE_BUILD_REASONS = ("the oldest build among the nodes determines it", "the oldest build of a node belongs to it")
-_REASONS_BY_BUILD_FIELD = {NODE_BUILD: _NODE_BUILD_REASONS, VERSION: _BUILD_REASONS, DIRECTORY_BUILD: _BUILD_REASONS}
+_REASONS_BY_BUILD_FIELD = {builds.NODE_BUILD: _NODE_BUILD_REASONS, builds.VERSION: _BUILD_REASONS, builds.DIRECTORY_BUILD: _BUILD_REASONS}
 """The fields that hold a build. The older of the first two counts. The directory's build lags behind them, so it comes last."""
 
 
-def parse_builds(file: YamlMapping, problems: Problems) -> list[ReleaseBuilds]:
+def parse_builds(file: YamlMapping, problems: Problems) -> list[builds.ReleaseBuilds]:
     """Return the entries of `builds`."""
-    parsed = [_parse_release(entry, problems) for entry in table_entries(file, BUILDS, RELEASE_BUILDS, problems)]
-    releases: list[ReleaseBuilds] = []
+    parsed = [_parse_release(entry, problems) for entry in table_entries(file, builds.BUILDS, RELEASE_BUILDS, problems)]
+    releases: list[builds.ReleaseBuilds] = []
     for release in sorted(filter(None, parsed), key=lambda release: (release.product, release.builds[0])):
         if releases and releases[-1].product == release.product and releases[-1].has(release.start):
             # Two releases share their first two numbers, so the third separates them.
@@ -62,13 +46,13 @@ def parse_rules_of_builds(file: YamlMapping) -> Iterator[DerivationRule]:
     """Yield the rules that derive the release, the updates and a preview from a build. `parse_builds` reports mistakes."""
     for release in parse_builds(file, Problems()):
         is_product = (WORKLOAD_PRODUCT, Is(WORKLOAD_PRODUCT, (release.product,)))
-        has_version = _match_range(VERSION, release.start, release.end)
+        has_version = _match_range(builds.VERSION, release.start, release.end)
         yield _make_rule(WORKLOAD_RELEASE, (is_product, has_version), _RELEASE_REASONS)._replace(value=release.release)
         is_release = (WORKLOAD_RELEASE, Is(WORKLOAD_RELEASE, (release.release,)))
         for field, reasons in _REASONS_BY_BUILD_FIELD.items():
-            for target in (*release.levels, PREVIEW):
+            for target in (*release.levels, builds.PREVIEW):
                 in_range = _match_range(field, release.start, _end_of_range(release, field, target))
-                yield _make_rule(target, (is_release, in_range), reasons)._replace(lookup=BuildLookup(release.release, field))
+                yield _make_rule(target, (is_release, in_range), reasons)._replace(lookup=builds.BuildLookup(release.release, field))
 
 
 def parse_newest_builds(file: YamlMapping) -> Iterator[VersionRanges]:
@@ -78,19 +62,19 @@ def parse_newest_builds(file: YamlMapping) -> Iterator[VersionRanges]:
         yield VersionRanges(
             when=Is(WORKLOAD_RELEASE, (release.release,)),
             fields=tuple(_REASONS_BY_BUILD_FIELD),
-            ranges=(VersionRange(dotted(first.numbers[:3]), dotted(release.end)),),
+            ranges=(VersionRange(builds.dotted(first.numbers[:3]), builds.dotted(release.end)),),
             source=f"the builds known on {release.as_of}",
-            shows=(SERVICE_PACK,) if ROLLUP in release.levels else tuple(LEVELS),
+            shows=(builds.SERVICE_PACK,) if builds.ROLLUP in release.levels else tuple(builds.LEVELS),
         )
 
 
-def _end_of_range(release: ReleaseBuilds, field: str, target: str) -> BuildNumbers:
+def _end_of_range(release: builds.ReleaseBuilds, field: str, target: str) -> builds.BuildNumbers:
     """Return the first version in a field from which nothing follows about the target."""
-    if target == PREVIEW:
+    if target == builds.PREVIEW:
         return release.builds[0].numbers
-    if (field, target) == (NODE_BUILD, SERVICE_PACK):
+    if (field, target) == (builds.NODE_BUILD, builds.SERVICE_PACK):
         # One node with the last service pack does not show that all have it.
-        return release.first_with_newest(SERVICE_PACK).numbers[:3]
+        return release.first_with_newest(builds.SERVICE_PACK).numbers[:3]
     return release.end
 
 
@@ -98,29 +82,29 @@ def _make_rule(field: str, when: tuple[tuple[str, Condition], ...], reasons: tup
     return DerivationRule(field, ABSENT, when, why=reasons[0], usual=False, value_of=None, rank=0, formerly=reasons[1:])
 
 
-def _match_range(field: str, start: BuildNumbers, end: BuildNumbers) -> tuple[str, Condition]:
-    return field, All((Order(field, "at_least", dotted(start)), Order(field, "below", dotted(end))))
+def _match_range(field: str, start: builds.BuildNumbers, end: builds.BuildNumbers) -> tuple[str, Condition]:
+    return field, All((Order(field, "at_least", builds.dotted(start)), Order(field, "below", builds.dotted(end))))
 
 
-def _parse_release(entry: YamlMapping, problems: Problems) -> ReleaseBuilds | None:
+def _parse_release(entry: YamlMapping, problems: Problems) -> builds.ReleaseBuilds | None:
     problems_before = len(problems)
     product, release, as_of = (text_of(entry, key, problems) for key in ("product", "release", "as_of"))
     names_of(entry, "product", WORKLOAD_PRODUCT, problems)
     names_of(entry, "release", WORKLOAD_RELEASE, problems)
     check_day(text_or_empty(entry, "as_of"), entry, "as_of", problems)
-    builds = sorted(_parse_build(row, problems) for row in tables_of(entry, "rows", problems))
-    if len(problems) > problems_before or not builds:
+    sorted_builds = sorted(_parse_build(row, problems) for row in tables_of(entry, "rows", problems))
+    if len(problems) > problems_before or not sorted_builds:
         return None
-    levels = tuple(field for field in LEVELS if any(build.named_level(field) for build in builds))
-    major, minor = builds[-1].numbers[:2]
-    start, end = builds[0].numbers[:2], (major, minor + 1)
-    return ReleaseBuilds(product, release, as_of, tuple(builds), levels or (CUMULATIVE_UPDATE,), start, end)
+    levels = tuple(field for field in builds.LEVELS if any(build.named_level(field) for build in sorted_builds))
+    major, minor = sorted_builds[-1].numbers[:2]
+    start, end = sorted_builds[0].numbers[:2], (major, minor + 1)
+    return builds.ReleaseBuilds(product, release, as_of, tuple(sorted_builds), levels or (builds.CUMULATIVE_UPDATE,), start, end)
 
 
-def _parse_build(row: YamlMapping, problems: Problems) -> Build:
+def _parse_build(row: YamlMapping, problems: Problems) -> builds.Build:
     check_keys(row, _BUILD, problems)
     text = text_of(row, "build", problems)
-    if text and not build_numbers(text):
+    if text and not builds.build_numbers(text):
         problems.add(f"`{text}` is not a build", place_of(row, "build"), "write three or four numbers, as in 16.0.4265")
     check_day(text_or_empty(row, "out"), row, "out", problems)
-    return Build(build_numbers(text), *(text_or_empty(row, key) for key in ("update", "out", "branch")))
+    return builds.Build(builds.build_numbers(text), *(text_or_empty(row, key) for key in ("update", "out", "branch")))

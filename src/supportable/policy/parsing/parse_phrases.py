@@ -15,20 +15,7 @@ from supportable.files.cache import dumps
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_checks import Problems, check_keys, one_of, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar, as_list
-from supportable.language.phrases import (
-    AMOUNTS,
-    CLUSTER,
-    CUES,
-    KEEPS,
-    KEY_KINDS,
-    NODE_COUNTS,
-    PART_CUES,
-    Formula,
-    IndexedPhrase,
-    Phrase,
-    Setting,
-    Settings,
-)
+from supportable.language import phrases
 from supportable.language.templates import Template, TemplateError, index_stems_of, parse_template, slots_of
 from supportable.policy.folders.pack_files import BASE
 from supportable.policy.parsing import parse_values
@@ -38,7 +25,7 @@ from supportable.policy.parsing.parse_topic_fields import values_from_topic
 from supportable.policy.parsing.shapes import ANYTHING, Keys, mapping, required
 
 _FACTOR = re.compile(r"\$[1-9]|\$nodes|\d{1,9}")
-_FIRST_SLOT = Formula((("$1",),))
+_FIRST_SLOT = phrases.Formula((("$1",),))
 _RELEASE_FIELDS = ("nodes.os.release", "workload.release")
 
 _CONTEXT: Keys = dict.fromkeys(("when", "near", "unless", "also", "sets", "uses", "clustered", "matches", "not"), ANYTHING)
@@ -59,23 +46,23 @@ PART: Keys = {
 _KEYS_BY_TABLE = {"topics": TOPIC, "parts": PART, "phrases": PHRASE, "implied": IMPLIED, "pairs": PAIR}
 
 
-def parse_phrases(file: YamlMapping, problems: Problems) -> list[IndexedPhrase]:
+def parse_phrases(file: YamlMapping, problems: Problems) -> list[phrases.IndexedPhrase]:
     """Return the phrases that name a file's topics, and its `phrases`, each with the words under which it is indexed."""
     reader = _PhraseReader(file, problems)
-    phrases = []
+    parsed_phrases = []
     for name, entry in parse_values.mappings_of(file, "topics", Problems()):
         phrase = reader.phrase(entry, "topics")
         topic = TOPIC_PREFIX + name.text
         if phrase.say and topic in TOPICS:
-            phrases.append(_make_topic_phrase(topic, phrase, entry))
+            parsed_phrases.append(_make_topic_phrase(topic, phrase, entry))
     for entry in parse_values.tables_of(file, "phrases", problems, optional=True):
-        phrases.append(reader.phrase(entry, "phrases"))
-        if not phrases[-1].say:
+        parsed_phrases.append(reader.phrase(entry, "phrases"))
+        if not parsed_phrases[-1].say:
             problems.add("a phrase needs `say`", entry.place, "write `say: [TEMPLATE]`")
-    return [(_index_keys(phrase.say), dumps(phrase)) for phrase in phrases]
+    return [(_index_keys(phrase.say), dumps(phrase)) for phrase in parsed_phrases]
 
 
-def _make_topic_phrase(topic: str, phrase: Phrase, entry: YamlMapping) -> Phrase:
+def _make_topic_phrase(topic: str, phrase: phrases.Phrase, entry: YamlMapping) -> phrases.Phrase:
     """Return the phrase, changed to state the topic but not the facts that are derived from it later.
 
     If one of those facts is about the cluster, the phrase still counts as a sign that there is a cluster.
@@ -84,11 +71,11 @@ def _make_topic_phrase(topic: str, phrase: Phrase, entry: YamlMapping) -> Phrase
     sets = tuple((field, value) for field, value in phrase.sets or () if field not in derived)
     is_of_a_cluster = any(field.startswith("cluster.") and value is not ABSENT for field, value in derived.items())
     if is_of_a_cluster and not phrase.cue:
-        phrase = phrase._replace(cue=CLUSTER)
+        phrase = phrase._replace(cue=phrases.CLUSTER)
     return phrase._replace(sets=(*_mark_as_used([topic], sets), *sets))
 
 
-def parse_parts(file: YamlMapping, problems: Problems) -> list[IndexedPhrase]:
+def parse_parts(file: YamlMapping, problems: Problems) -> list[phrases.IndexedPhrase]:
     """Parse `parts`: the names of ordinary parts of a data centre, and keys whose values are only descriptions."""
     parts = []
     for part in _read_entries(file, "parts", problems):
@@ -109,12 +96,12 @@ def parse_synonyms(file: YamlMapping, problems: Problems) -> list[tuple[str, ...
     return groups
 
 
-def parse_by_near(key: str, file: YamlMapping, problems: Problems) -> list[IndexedPhrase]:
+def parse_by_near(key: str, file: YamlMapping, problems: Problems) -> list[phrases.IndexedPhrase]:
     """Parse `implied`, the facts that a question implies without stating them, or `pairs`, which interpret two values of one field."""
     return [(_index_keys(phrase.near[:1]), dumps(phrase)) for phrase in _read_entries(file, key, problems)]
 
 
-def _read_entries(file: YamlMapping, key: str, problems: Problems) -> list[Phrase]:
+def _read_entries(file: YamlMapping, key: str, problems: Problems) -> list[phrases.Phrase]:
     entries = parse_values.tables_of(file, key, problems, optional=True)
     if not entries:
         return []
@@ -137,7 +124,7 @@ def _index_keys(templates: Sequence[Template]) -> frozenset[str] | None:
     return frozenset(all_keys)
 
 
-def _mark_as_used(topics: list[str] | tuple[str, ...], sets: Settings | None) -> Settings:
+def _mark_as_used(topics: list[str] | tuple[str, ...], sets: phrases.Settings | None) -> phrases.Settings:
     """Return the settings that mark topics as used. A topic with a value takes the first slot, unless `sets` has it."""
     already_set = dict(sets or ())
     settings = []
@@ -164,7 +151,7 @@ class _PhraseReader:
         for name, node in parse_values.mapping_or_empty(file, "terms", problems).pairs:
             self.terms[name.text] = next(self._parse_templates(node), ())
 
-    def phrase(self, entry: YamlMapping, kind: str) -> Phrase:
+    def phrase(self, entry: YamlMapping, kind: str) -> phrases.Phrase:
         problems = self.problems
         check_keys(entry, _KEYS_BY_TABLE[kind], problems)
         when = parse_scope(entry, "when", problems)
@@ -176,7 +163,7 @@ class _PhraseReader:
             parse_values.text_of(entry, "because", problems)
         say = entry.get("phrases" if kind == "topics" else "say")
         reads_as = parse_values.text_if_present(entry, "reads_as", problems)
-        return Phrase(
+        return phrases.Phrase(
             place=entry.place,
             say=tuple(self._parse_templates(say)),
             when=when if self.context == ALWAYS else All((self.context, when)),
@@ -187,7 +174,9 @@ class _PhraseReader:
             implies=self._parse_settings(entry, "implies") or (),
             denied=self._parse_settings(entry, "denied"),
             differ=tuple(self._parse_differences(entry)),
-            cue=one_of(parse_values.text_or_empty(entry, "cue"), PART_CUES if kind == "parts" else CUES, entry, "cue", problems),
+            cue=one_of(
+                parse_values.text_or_empty(entry, "cue"), phrases.PART_CUES if kind == "parts" else phrases.CUES, entry, "cue", problems
+            ),
             reads_as=self._parse_formula(reads_as, entry) if "$" in reads_as else reads_as,
             release_of=self._parse_family(entry),
             unknown=parse_values.flag_of(entry, "unknown", problems),
@@ -198,11 +187,11 @@ class _PhraseReader:
             tries=tuple(self._parse_tries(entry)),
             alone=None if entry.get("alone") is None else tuple(parse_values.texts_of(entry, "alone", problems)),
             pair=tuple(self._parse_field(item) for item in as_list(entry.get("pair")) if _text(item) != "any"),
-            keeps=parse_values.choice_of(entry, "keeps", KEEPS, problems) if kind == "pairs" else "",
+            keeps=parse_values.choice_of(entry, "keeps", phrases.KEEPS, problems) if kind == "pairs" else "",
             other={field: self._parse_field(node) for field, node in self._parse_field_pairs(entry, "other")},
             matches=tuple(parse_values.texts_of(entry, "matches", problems)),
             does_not_match=tuple(parse_values.texts_of(entry, "not", problems)),
-            key_for=one_of(parse_values.text_or_empty(entry, "key_for"), KEY_KINDS, entry, "key_for", problems),
+            key_for=one_of(parse_values.text_or_empty(entry, "key_for"), phrases.KEY_KINDS, entry, "key_for", problems),
         )
 
     def _parse_templates(self, node: YamlNode | None) -> Iterator[Template]:
@@ -226,21 +215,21 @@ class _PhraseReader:
 
     def _parse_field_pairs(self, entry: YamlMapping, key: str) -> Iterator[tuple[str, YamlNode]]:
         for name, node in parse_values.mapping_or_empty(entry, key, self.problems).pairs:
-            if (name.text in NODE_COUNTS and key in ("sets", "implies")) or self._parse_field(name) in FIELDS:
+            if (name.text in phrases.NODE_COUNTS and key in ("sets", "implies")) or self._parse_field(name) in FIELDS:
                 yield name.text, node
 
-    def _parse_settings(self, entry: YamlMapping, key: str) -> Settings | None:
+    def _parse_settings(self, entry: YamlMapping, key: str) -> phrases.Settings | None:
         if entry.get(key) is None:
             return None
         return tuple((field, self._parse_value(field, node)) for field, node in self._parse_field_pairs(entry, key))
 
-    def _parse_differences(self, entry: YamlMapping) -> Iterator[tuple[str, tuple[Setting, ...]]]:
+    def _parse_differences(self, entry: YamlMapping) -> Iterator[tuple[str, tuple[phrases.Setting, ...]]]:
         for field, node in self._parse_field_pairs(entry, "differ"):
             yield field, tuple(self._parse_value(field, item) for item in as_list(node))
 
-    def _parse_value(self, field: str, node: YamlNode) -> Setting:
+    def _parse_value(self, field: str, node: YamlNode) -> phrases.Setting:
         text = _text(node)
-        if "$" in text or field in NODE_COUNTS:
+        if "$" in text or field in phrases.NODE_COUNTS:
             return self._parse_formula(text, node)
         try:
             return FIELDS[field].parse(text)
@@ -249,17 +238,17 @@ class _PhraseReader:
             self.problems.add(str(error), node.place, hint)
             return text
 
-    def _parse_formula(self, text: str, node: YamlNode) -> Formula:
+    def _parse_formula(self, text: str, node: YamlNode) -> phrases.Formula:
         terms = []
         for term in text.split("+"):
             factors = [factor.strip() for factor in term.split("*")]
             if not all(map(_FACTOR.fullmatch, factors)):
                 hint = "write slots and whole numbers with `+` and `*`: `$1 * $2 + 1`"
                 self.problems.add(f"`{text}` is not a valid formula", node.place, hint)
-                return Formula(())
+                return phrases.Formula(())
             parsed = [int(factor) if factor.isdecimal() else factor for factor in factors]
             terms.append(tuple(parsed))
-        return Formula(tuple(terms))
+        return phrases.Formula(tuple(terms))
 
     def _parse_family(self, entry: YamlMapping) -> tuple[str, str] | None:
         family = parse_values.text_if_present(entry, "release_of", self.problems)
@@ -282,8 +271,8 @@ class _PhraseReader:
 
 def _check_slot(slot: str) -> None:
     field, _, value = slot.partition("=")
-    if slot not in AMOUNTS and field not in FIELDS:
-        raise TemplateError(f"`{{{slot}}}` is not a slot; slots are {', '.join(AMOUNTS)}, or a field")
+    if slot not in phrases.AMOUNTS and field not in FIELDS:
+        raise TemplateError(f"`{{{slot}}}` is not a slot; slots are {', '.join(phrases.AMOUNTS)}, or a field")
     if value and value not in FIELDS[field].values and not FIELDS[field].family(value):
         raise TemplateError(f"`{value}` is not a value or family of `{field}`")
 
