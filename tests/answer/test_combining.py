@@ -103,10 +103,10 @@ def test_what_qualifies_one_system_qualifies_the_whole(combine):
         "forbidden_elsewhere": ((FAULT,),),
         "gaps": ("Two sites?",),
         "unchecked": (ROW,),
-        "lost": (ArchiveLoss("a.tar", "is cut off", ""),),
+        "missing_evidence": (ArchiveLoss("a.tar", "is cut off", ""),),
         "doubts": (UnclearInput((FENCING,), "is cut off", SOURCE),),
         "caveats": Caveats(bought=("more",)),
-        "words": TypedWords(not_understood=("Zork",), warnings=("It is a backup.",)),
+        "typed_words": TypedWords(not_understood=("Zork",), warnings=("It is a backup.",)),
     }
     for whole in in_both_orders(combine, GOOD, GOOD._replace(**parts)):
         assert {name: getattr(whole, name) for name in parts} == parts

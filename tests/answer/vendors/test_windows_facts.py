@@ -115,7 +115,7 @@ ON_RDM = {"shared_storage": "rdm-physical"}
         ("limited", {"validation": "none"}, {"os": AZURE_LOCAL}, HOSTS),
         ("not-covered", {}, {"os": AZURE_LOCAL}, {**HOSTS, "changes": [{"change": "node-added", "validated_by": "none"}]}),
         ("not-covered", {"san_in_pool": True}, {}, {}),
-        ("limited", {"witness": {"in_domain": True, "os": {"release": "windows-server-2003"}}}, {}, {}),
+        ("not-supported", {"witness": {"in_domain": True, "os": {"release": "windows-server-2003"}}}, {}, {}),
         ("not-covered", {**ON_RDM, "scsi_bus_sharing": "virtual"}, VSPHERE, {}),
         ("not-covered", {**ON_RDM, "within_hypervisor_limits": False}, VSPHERE, {}),
         ("open", {**ON_RDM, **POOL}, VSPHERE, {}),
