@@ -154,7 +154,8 @@ def test_a_name_in_a_file_raises_an_alarm_only_if_it_has_ended(check):
     found = {name: check(f"os: {name}\nnodes: [a]\n").group for name in SYSTEMS}
     found |= {name: check(f"os: {SERVER}\napplication: {name}\nnodes: [a]\n").group for name in APPLICATIONS}
 
-    assert found == SYSTEMS | APPLICATIONS
+    # A file says what the system is for, so there a part is software without dates.
+    assert found == SYSTEMS | APPLICATIONS | {"SharePoint 2019 connector": UNKNOWN}
 
 
 @pytest.mark.system("judges a fleet")
@@ -445,3 +446,14 @@ def test_a_second_source_with_such_an_application_hides_no_end():
     answer = Advisor().check(first._replace(deployment=merge_deployments([first.deployment, second.deployment])), as_of=DAY).answer
 
     assert answer.group == ACT_NOW and "SQL Server 2012" in answer.headline
+
+
+@pytest.mark.parametrize("name", ["SQL Server 2012 Native Client", "Oracle 11g ODBC driver", "MySQL 5.7 connector", "PostgreSQL 11 client"])
+def test_a_client_that_is_the_only_application_is_not_its_server(check, name):
+    answer = check(f"os: {SERVER}\napplication: {name}\nnodes: [a]\n")
+    assert answer.group == UNKNOWN and name in answer.headline
+
+
+@pytest.mark.parametrize("name", ["SQL Server 2012 with Native Client", "SQL Server 2012 client database", "MySQL 5.7 (client tools)"])
+def test_a_server_beside_its_client_has_ended(check, name):
+    assert check(f"os: {SERVER}\napplication: {name}\nnodes: [a]\n").group == ACT_NOW

@@ -80,6 +80,12 @@ def list_running(text: str) -> Iterator[NamedRelease]:
                 yield NamedRelease(name, is_alone)
 
 
+def is_name_of_part(text: str) -> bool:
+    """Return whether a text has releases, and each is that of a client, a driver or a tool, as in `MySQL 5.7 connector`."""
+    spans = list(locate_releases(text))
+    return bool(spans) and all(is_only_part(text[:start], text[end:]) for start, end in spans)
+
+
 def _is_former(before: str, name: str, after: str) -> bool:
     """Return whether the words before or after a name say that this release is gone."""
     # A later sentence is about something else.
