@@ -229,6 +229,7 @@ def test_nothing_heavy_is_imported_to_check_a_deployment_file(tmp_path):
 
     heavy = {
         "supportable.change",
+        "supportable.program_dates.table",
         "supportable.verdict.deciding_search",
         "jinja2",
         "xml",

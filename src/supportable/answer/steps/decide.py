@@ -26,7 +26,6 @@ from supportable.answer.parts import OpenQuestion, PassedCheck
 from supportable.answer.problem import Problem, needs_action
 from supportable.answer.problems.lifted import bought_checks, waived_checks
 from supportable.answer.problems.order import problems_in_order
-from supportable.answer.programs.dates_in_use import find_program_data_age
 from supportable.answer.stack_row import Layer, RowStatus, StackRow, with_program_rows
 from supportable.answer.status import Status
 from supportable.answer.steps.ended_rows import add_day_of_end
@@ -252,6 +251,9 @@ def _find_data_age(assessment: RuleEvaluation) -> PolicyDataAge:
         program_assessment = ruled_program.assessment
         age = join_data_ages(age, find_data_age(program_assessment.context, program_assessment.evaluated.strict))
     for program in assessment.dated_programs:
+        # Imported lazily for fast startup: most systems have no such program.
+        from supportable.answer.programs.dates_in_use import find_program_data_age
+
         age = join_data_ages(age, find_program_data_age(program.product, program.end))
     return age
 

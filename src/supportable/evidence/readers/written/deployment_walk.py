@@ -255,7 +255,6 @@ class DeploymentWalk:
     def _read_names(self, texts: list[str], line: FactLocation, item: str | None, known_facts: dict[str, Value], error: str) -> None:
         """Read values that are no identifiers, and report `error` if they cannot be meant. `known_facts` has the product beside them."""
         # Imported lazily for fast startup: a file of identifiers needs no names.
-        from supportable.evidence.names.running_releases import is_name_of_part
         from supportable.evidence.readers.written.deployment_components import record_products
         from supportable.evidence.readers.written.deployment_text import is_mistake, list_open_variants, record_value
 
@@ -266,9 +265,11 @@ class DeploymentWalk:
             return
         text = ", ".join(remaining_texts)
         value = read_value(text, field.name, known_facts) if len(remaining_texts) == 1 else read_values(remaining_texts, field.name)
-        if field.name == WORKLOAD_PRODUCT and value.unread and is_name_of_part(text):
-            # Its server may run elsewhere, so it is software without dates.
-            value = WrittenValue({WORKLOAD_PRODUCT: OTHER}, unread=(UnreadWords(text),))
+        if field.name == WORKLOAD_PRODUCT and value.unread:
+            from supportable.evidence.names.running_releases import is_name_of_part
+
+            if is_name_of_part(text):  # Its server may run elsewhere, so it is software without dates.
+                value = WrittenValue({WORKLOAD_PRODUCT: OTHER}, unread=(UnreadWords(text),))
         if is_mistake(value, text, field.name):
             self.leftovers.values.append(LeftoverValue(value, text, line, item, error))
             return
