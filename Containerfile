@@ -1,5 +1,5 @@
 # The console in a container. Publish its port on 127.0.0.1 only: docs/server/operation.md has the commands.
-FROM python:3.11-slim
+FROM python:3.15-slim
 WORKDIR /build
 COPY pyproject.toml setup.py constraints.txt README.md LICENSE NOTICE ./
 COPY docs/supportable.1 docs/

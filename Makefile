@@ -1,5 +1,6 @@
-# `make demo`, `make quick` and `make test` need only Python 3.11 or later. Each target sets up its libraries in .venv.
-PYTHON ?= $(shell python3 .ci/python.py || echo python3)
+# `make demo`, `make quick` and `make test` need only Python 3.14 or later. Each target sets up its libraries in .venv.
+# The system tests need the one in .python-version, because onnxruntime has no build for 3.15 yet.
+PYTHON ?= $(shell command -v "python$$(cat .python-version)" || echo python3)
 VENV := .venv
 BIN := $(VENV)/bin
 
@@ -115,8 +116,6 @@ $(VENV)/.test: $(VENV)/.python pyproject.toml setup.py constraints.txt
 	@(PYTHONPATH=src $(BIN)/python -m supportable.cli.prebuild; $(BIN)/python -m compileall -q src tests/support) >/dev/null 2>&1 & \
 	  PIP_COMPILE=0 $(BIN)/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable '.[test]'; \
 	  installed=$$?; wait; exit $$installed
-	@# oidc-provider-mock 0.3.4 fails with a newer Authlib; tests/support/openid_provider.py puts this folder first on its path.
-	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile --no-deps --upgrade --target $(VENV)/oidc-provider Authlib==1.6.12
 	@touch $(VENV)/.core $(VENV)/.serve $@
 
 $(VENV)/.dev: $(VENV)/.test

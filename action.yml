@@ -28,7 +28,7 @@ runs:
     - uses: actions/setup-python@v7
       id: python
       with:
-        python-version: "3.13"
+        python-version: "3.15"
         update-environment: false
     - name: Install supportable
       shell: bash

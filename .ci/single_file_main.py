@@ -6,9 +6,9 @@ The Python of an old node must be able to parse it, so it has only the syntax of
 import os
 import sys
 
-if sys.version_info < (3, 11):  # noqa: UP036
+if sys.version_info < (3, 14):  # noqa: UP036
     sys.exit(
-        "supportable needs Python 3.11 or later; to collect on this machine, run the script"
+        "supportable needs Python 3.14 or later; to collect on this machine, run the script"
         " that `supportable collect --shell > collect.sh` writes on another one."
     )
 

@@ -91,4 +91,4 @@ def test_an_older_python_gets_a_clear_message():
         done = subprocess.run([sys.executable, "-I", "-S", "-c", script], capture_output=True, text=True, timeout=60)
 
         assert (done.returncode, done.stdout, done.stderr.count("\n")) == (1, "", 1)
-        assert "needs Python 3.11 or later" in done.stderr and "`supportable collect --shell" in done.stderr
+        assert "needs Python 3.14 or later" in done.stderr and "`supportable collect --shell" in done.stderr

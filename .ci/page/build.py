@@ -64,7 +64,7 @@ def run(*command: str | Path, folder: Path) -> None:
     """Run a program, and end the build if it is missing or fails."""
     program = shutil.which(command[0])
     if program is None:
-        sys.exit(f"`{command[0]}` is not installed. Building the page needs Node.js 18 or later, with npm.")
+        sys.exit(f"`{command[0]}` is not installed. Building the page needs Node.js 26 or later, with npm.")
     done = subprocess.run([program, *map(str, command[1:])], cwd=folder, capture_output=True, text=True, check=False)
     if done.returncode:
         sys.exit(f"{done.stdout}{done.stderr}\n`{Path(command[0]).name}` failed, so the page was not built.")

@@ -51,7 +51,7 @@ jobs:
           fi
       - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
+          python-version: "3.15"
       - run: pip install --constraint constraints.txt --editable '.[feed]'
       - run: supportable policy lint
 

@@ -28,7 +28,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-python@v7
         with:
-          python-version: "3.11"
+          python-version: "3.15"
       - run: pip install --constraint constraints.txt --editable '.[fetch]'
 
       # Dates that need a person's `--yes` must not hold up the review. The last step reports the failure.

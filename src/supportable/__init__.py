@@ -26,9 +26,9 @@ What one document says, strictly:
 import sys
 
 # The Python of an old node gets this far, so it must be able to parse this file.
-if sys.version_info < (3, 11):  # noqa: UP036
+if sys.version_info < (3, 14):  # noqa: UP036
     sys.exit(
-        "supportable needs Python 3.11 or later; to collect on this machine, run the script"
+        "supportable needs Python 3.14 or later; to collect on this machine, run the script"
         " that `supportable collect --shell > collect.sh` writes on another one."
     )
 

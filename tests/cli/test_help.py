@@ -45,7 +45,7 @@ def test_advanced_options_are_listed_last(command, name):
     """Each option that the layout names exists, and its help stands under "Advanced"."""
     _, advanced = command(*name.split()[1:], "--help").stdout.split("\nAdvanced:\n")
 
-    # From Python 3.13 on, a comma follows a short option at once.
+    # A comma follows a short option at once.
     listed = f"\n{advanced}".replace(",", " ")
     assert [option for option in ADVANCED_OPTIONS[name] if f"\n  {option} " not in listed] == []
 

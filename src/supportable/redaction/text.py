@@ -33,7 +33,6 @@ FactTest = Callable[[str, int], bool]
 _HARD_SPACE = "\xa0"
 _Span = tuple[int, int]
 
-# No group is possessive: Python 3.11.2 can loop forever on one.
 _TAG = r"""<[A-Za-z][\w:.-]*+(?:\s++[\w:.-]++\s*+=\s*+(?:"[^"]*+"|'[^']*+'))+\s*/?>"""
 _ATTRIBUTE = r"""(?<![\w:.-])([\w:.-]++)(\s*=\s*)("[^"]*"|'[^']*')"""
 _ELEMENT = r"<([A-Za-z][\w.-]*+)((?:\s[^<>]*+)?)>([^<>]++)</\1\s*>"

@@ -101,15 +101,8 @@ class _RecordReader(pickle.Unpickler):
     """Reads only plain values and this program's named tuples and enums, so that a cluster cannot run code on this machine."""
 
     def find_class(self, module: str, name: str) -> Any:
-        if (module, name) == ("builtins", "getattr"):
-            # Python 3.11 pickles an enum's member as an attribute of its class.
-            return _enum_member
         if module.startswith("supportable.") and "." not in name:
             named_class = super().find_class(module, name)
             if isinstance(named_class, type) and issubclass(named_class, (tuple, Enum)):
                 return named_class
         raise EngineError(f"an executor sent `{module}.{name}`, which is not part of an answer", hint="nothing was saved")
-
-
-def _enum_member(kind: type[Enum], name: str) -> Enum:
-    return kind.__members__[name]
