@@ -4,8 +4,6 @@
 whose first line ends with the label.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from enum import StrEnum

@@ -3,8 +3,6 @@
 One report has ten times the logs, which must need no more memory. A folder of 32 reports is compared with one of three.
 """
 
-from __future__ import annotations
-
 import argparse
 import gzip
 import io

@@ -4,8 +4,6 @@ For a seeded sample of the test questions, it measures the processor time of `as
 rounds with warm caches. Then it measures the two slowest kinds: a question that names no release, and a long post.
 """
 
-from __future__ import annotations
-
 import argparse
 import random
 from collections.abc import Iterator

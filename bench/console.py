@@ -8,8 +8,6 @@ A real server runs in its own process. Each request fetches a whole page over a 
 due, so that a slow server does not reduce its own load. The server does not cache answers to questions.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import re

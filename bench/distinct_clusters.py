@@ -4,8 +4,6 @@ Four of five are SQL Server clusters on Windows Server, and the others Pacemaker
 empty.
 """
 
-from __future__ import annotations
-
 import csv
 import random
 from pathlib import Path

@@ -6,8 +6,6 @@ Memory is the peak of the resident memory of the command and all its processes t
 Prints Markdown tables, and each goal as met or missed. A slow result is not a failure.
 """
 
-from __future__ import annotations
-
 import argparse
 import hashlib
 import os

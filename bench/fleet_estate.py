@@ -5,8 +5,6 @@ empty. Clusters with the same facts are answered once, so the last line shows th
 `fleet_answers.py` measures clusters that all differ.
 """
 
-from __future__ import annotations
-
 import argparse
 import random
 import tempfile

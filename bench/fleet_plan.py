@@ -3,8 +3,6 @@
 Plans the inventory of `distinct_clusters.py`. Times are wall times, so the machine must be idle. Needs Linux.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import subprocess

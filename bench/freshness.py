@@ -5,8 +5,6 @@
 Each month is accepted before the next. The last state is then served with planted changes. No other address is contacted.
 """
 
-from __future__ import annotations
-
 import os
 import random
 import re

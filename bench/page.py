@@ -6,8 +6,6 @@ Each start is a first visit in a new Chromium, from a server on loopback. The ba
 one expression. Processor time is that of all of Chromium's processes.
 """
 
-from __future__ import annotations
-
 import runpy
 import shutil
 import sys

@@ -5,8 +5,6 @@ releases that are current or have ended, and many that have no dates. Hardly two
 processor times on one core, so a busy machine will do. Needs Linux.
 """
 
-from __future__ import annotations
-
 import argparse
 import csv
 import os

@@ -4,8 +4,6 @@ A file is a YAML list. Each entry has `id`, `question`, `as_of`, `expect` (the v
 (the clauses that each answer it; empty if none does).
 """
 
-from __future__ import annotations
-
 import argparse
 from collections import Counter
 from pathlib import Path

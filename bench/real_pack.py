@@ -4,8 +4,6 @@ Both are first checked against the reference evaluator on the pack's examples an
 the typical systems to which the pack certainly applies. Each gets its input already converted to the form that it prefers.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Callable, Sequence
 from statistics import median

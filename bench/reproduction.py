@@ -7,8 +7,6 @@ Prints a Markdown table by goal and true rate of appearance. "Fixed" is the smal
 trials from fixed seeds, so the table is the same on every machine.
 """
 
-from __future__ import annotations
-
 import sys
 from itertools import islice
 from random import Random

@@ -1,7 +1,5 @@
 """Run commands alternately as processes, and measure their processor time and peak memory."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys
@@ -9,13 +7,11 @@ from collections.abc import Hashable, Mapping, Sequence
 from pathlib import Path
 from statistics import median
 from tempfile import mkdtemp
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 ROOT = Path(__file__).parents[1]
 ANSWERED = (0, 3, 10, 11)
 """The exit codes of a command that did its work."""
-
-Key = TypeVar("Key", bound=Hashable)
 
 
 class Run(NamedTuple):
@@ -58,7 +54,7 @@ def cost(run: Run) -> Cost:
     return Cost(1000 * (usage.ru_utime + usage.ru_stime), usage.ru_maxrss / (1024**2 if sys.platform == "darwin" else 1024))
 
 
-def in_turns(runs: Mapping[Key, Run], rounds: int) -> dict[Key, list[Cost]]:
+def in_turns[Key: Hashable](runs: Mapping[Key, Run], rounds: int) -> dict[Key, list[Cost]]:
     """Return the costs of each command in each round, after a round that fills the caches."""
     every = [{key: cost(run) for key, run in runs.items()} for _ in range(rounds + 1)]
     return {key: [costs[key] for costs in every[1:]] for key in runs}

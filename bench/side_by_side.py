@@ -4,8 +4,6 @@ Installs both wheels, and runs each command in both at the same time on one core
 Prints the geometric mean and the range of the ratios for each kind of input. Below 1, the checkout is faster. Needs Linux.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import subprocess

@@ -6,8 +6,6 @@ bytecode present. Figures are medians of the ratios of processor time within a r
 missed. A slow result is not a failure.
 """
 
-from __future__ import annotations
-
 import argparse
 import platform
 import subprocess

@@ -1,7 +1,5 @@
 """Translates requirements and facts for zen-engine. It has no "unknown", so a requirement is two formulas: surely true, surely false."""
 
-from __future__ import annotations
-
 import json
 from bisect import bisect_left, bisect_right, insort
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Shared test setup: one cache, packs that are parsed once, the reference material beside the checkout, the command, and PostgreSQL."""
 
-from __future__ import annotations
-
 import atexit
 import gc
 import os

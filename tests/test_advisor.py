@@ -1,7 +1,5 @@
 """The library API: the same answer from text, values, bytes and files; follow-up questions; and thread safety."""
 
-from __future__ import annotations
-
 import pickle
 import re
 import tarfile

@@ -1,7 +1,5 @@
 """Each system test runs in exactly one of `make test-cheap` and `make test-slow`, and its recorded time decides in which."""
 
-from __future__ import annotations
-
 import math
 import re
 

@@ -1,7 +1,5 @@
 """The docs match the program: their examples are its output, and they name all its commands, formats and operators."""
 
-from __future__ import annotations
-
 import re
 import runpy
 import sys

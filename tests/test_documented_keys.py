@@ -1,7 +1,5 @@
 """The reference page of each YAML format names every key that its parser accepts."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Evidence with several groups, releases or topologies, and applications that only names show."""
 
-from __future__ import annotations
-
 from itertools import permutations
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Every command and option in the README and the docs exists, the examples run, and the transcripts match the output."""
 
-from __future__ import annotations
-
 import csv
 import re
 import shlex

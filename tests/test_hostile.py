@@ -1,7 +1,5 @@
 """Hostile and broken input to the real command: a clear message, no traceback, bounded memory and time, and nothing written."""
 
-from __future__ import annotations
-
 import io
 import os
 import resource

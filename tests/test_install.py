@@ -1,7 +1,5 @@
 """A wheel built from a git address contains every file that the program reads, and works without a checkout."""
 
-from __future__ import annotations
-
 import ast
 import os
 import subprocess

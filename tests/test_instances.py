@@ -1,7 +1,5 @@
 """Each clustered instance of SQL Server is judged, and only its engine counts in a list of software."""
 
-from __future__ import annotations
-
 import re
 import zipfile
 from hashlib import sha256

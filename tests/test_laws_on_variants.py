@@ -1,7 +1,5 @@
 """`check`, `plan` and `--change` agree with each other, also on incomplete input (`variants.py`)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache, lru_cache
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The links and paths in the project's Markdown files are valid."""
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

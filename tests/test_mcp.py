@@ -1,7 +1,5 @@
 """`supportable mcp`, driven over standard input and output by the SDK's own client. One server serves all tests."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

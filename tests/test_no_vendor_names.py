@@ -1,7 +1,5 @@
 """Vendor-specific knowledge belongs in packs, not in the engine."""
 
-from __future__ import annotations
-
 import ast
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Every output begins with the answer of `check`, for the typical systems and for all real evidence."""
 
-from __future__ import annotations
-
 import csv
 import html
 import json

@@ -1,7 +1,5 @@
 """A release is one entry: evidence, files, questions and fleets all look it up."""
 
-from __future__ import annotations
-
 import pytest
 
 from evidence_samples import SYSTEMINFO

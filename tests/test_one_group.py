@@ -1,7 +1,5 @@
 """A system has the same group in every interface, and its reports can be filed as a record."""
 
-from __future__ import annotations
-
 import json
 import re
 from importlib.metadata import version

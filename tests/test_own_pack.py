@@ -1,7 +1,5 @@
 """A user's pack works in every command with no other file."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

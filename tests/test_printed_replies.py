@@ -1,7 +1,5 @@
 """Follows what an answer prints: each reply removes its question, each line can be added where it says, and each command runs."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Each case of a law runs in exactly one of `make test` and `make test-system`, or is left to `make sweep`."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from unittest.mock import Mock, call

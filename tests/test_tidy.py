@@ -1,7 +1,5 @@
 """Conventions of this code base that no linter checks."""
 
-from __future__ import annotations
-
 import ast
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """A written fact means the same on every way in, and one that was not recognised never leads to "supported"."""
 
-from __future__ import annotations
-
 import json
 import random
 from functools import cache

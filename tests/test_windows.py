@@ -1,7 +1,5 @@
 """Every module and command starts without what Windows lacks. This needs no Wine; `test_wine.py` runs the Windows build of Python."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Builds the page that needs no installation: `python .ci/page/build.py FOLDER`. It needs Node.js with npm, and the extra `serve`."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import shutil

@@ -4,8 +4,6 @@ Run it every few minutes on the console's machine. It needs only Python and thes
 (http://127.0.0.1:8910), SUPPORTABLE_TOKEN (`supportable serve token zammad`), ZAMMAD_URL, and ZAMMAD_TOKEN (ticket.agent).
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

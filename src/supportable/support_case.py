@@ -1,7 +1,5 @@
 """A support case for Python programs. Each method does what the `supportable case` command of its name does."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from contextlib import closing, contextmanager

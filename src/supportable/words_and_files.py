@@ -4,8 +4,6 @@
 "Microsoft told us to remove CrowdStrike" reports a demand: something that a vendor's support asks of the user.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import date

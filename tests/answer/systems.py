@@ -1,7 +1,5 @@
 """Test systems for the answer: typical ones, and facts to add to them."""
 
-from __future__ import annotations
-
 from hypothesis import strategies as st
 
 from supportable.facts.assembly import assemble

@@ -1,7 +1,5 @@
 """Every output gives the age of its sources, not the day on which they were read, and links to the vendor's own page."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Sentences are offered and never used, servers outside a cluster are only named, and the weightiest question is first."""
 
-from __future__ import annotations
-
 import pytest
 
 from evidence_samples import PATRONI_LIST, PCS_STATUS, WSREP

@@ -1,7 +1,5 @@
 """The lists of failures and end dates, and that everything which shows a problem or a date agrees with them."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import pytest

@@ -1,7 +1,5 @@
 """Properties of answers: a fault never helps, the worst problem comes first, known facts are not asked for, and no date is invented."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import pytest

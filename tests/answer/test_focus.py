@@ -1,7 +1,5 @@
 """The verdict on single facts or rules agrees with the answer for the whole system."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

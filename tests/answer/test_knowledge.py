@@ -1,7 +1,5 @@
 """Rules that the built-in packs must contain, each tested on all releases to which it applies."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

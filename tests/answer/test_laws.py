@@ -1,7 +1,5 @@
 """Properties of the answer with the built-in packs, for typical systems with additional facts."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import pytest

@@ -1,7 +1,5 @@
 """A fix for an end of support names releases that are in support and fit the system."""
 
-from __future__ import annotations
-
 import json
 import random
 from functools import cache

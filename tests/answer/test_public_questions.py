@@ -1,7 +1,5 @@
 """Questions that people asked vendors in public, checked against the vendors' answers."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 import pytest

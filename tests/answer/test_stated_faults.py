@@ -1,7 +1,5 @@
 """A stated fault reaches its rule under any key that is read, and a healthy detail keeps the yes."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

@@ -1,7 +1,5 @@
 """Classes of wrong answers, each tested over the whole catalogue, so that new releases are covered automatically."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import product
 

@@ -1,7 +1,5 @@
 """Each question form listed in `docs/reference/asking.md` gets the documented answer."""
 
-from __future__ import annotations
-
 import pytest
 
 from headline_rule import summary_of, without_quotation

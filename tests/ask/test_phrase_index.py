@@ -1,7 +1,5 @@
 """The cached phrase index matches the phrases in the vocabularies."""
 
-from __future__ import annotations
-
 from pickle import loads
 
 from supportable.evidence.phrases.phrase_index import StoredPhrases, phrases_for

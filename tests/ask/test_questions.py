@@ -1,7 +1,5 @@
 """Questions as administrators type them, from `questions*.yaml`, each with the vendor document that answers it."""
 
-from __future__ import annotations
-
 import csv
 from functools import cache
 from operator import itemgetter

@@ -1,7 +1,5 @@
 """Typed questions: the facts that they state, the unrecognised words, and their answers."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """The author's workflow: creating a pack by following the guide, lint, comparing packs, and the table of packs."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """`policy lint` notes a procedure that lacks the parts of a move, or what to wait for."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.authoring.checks.flaws import NOTE

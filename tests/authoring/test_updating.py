@@ -1,7 +1,5 @@
 """Updating packs from a file: newer packs apply at once, and an update that this version cannot read is refused entirely."""
 
-from __future__ import annotations
-
 import re
 import shutil
 

@@ -1,7 +1,5 @@
 """`upkeep.yaml`: every mistake is reported with its location, and the built-in files have none."""
 
-from __future__ import annotations
-
 import shutil
 
 from shipped import shipped_packs

@@ -1,7 +1,5 @@
 """Fixtures that run the command in-process, because a case test runs many commands."""
 
-from __future__ import annotations
-
 import shlex
 import shutil
 import time

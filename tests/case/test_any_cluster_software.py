@@ -1,7 +1,5 @@
 """KB 810986 covers every cluster software that does not rely on MSCS, also one that no pack knows."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The commands of a case read demands, parties, fields and vendors as the other commands do."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Cases through the real command: the same on both stores, atomic, and with one clear sentence if the store fails."""
 
-from __future__ import annotations
-
 import json
 import os
 import resource

@@ -1,7 +1,5 @@
 """Whole cases as the customer keeps them, by the printed steps alone."""
 
-from __future__ import annotations
-
 import json
 from zipfile import ZipFile
 

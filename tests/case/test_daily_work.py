@@ -1,7 +1,5 @@
 """Everyday cases about current clusters: the duties, the next steps, and that no input is lost."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

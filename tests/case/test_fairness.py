@@ -1,7 +1,5 @@
 """A case objects only on the vendor's own current words. Where no rule is known, that is no problem, and the letter only asks."""
 
-from __future__ import annotations
-
 import json
 import lzma
 import re

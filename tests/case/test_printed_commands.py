@@ -1,7 +1,5 @@
 """A printed command, pasted into a shell, acts on the case that printed it."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """A case follows KB 810986 from a forbidden demand to the packet, also on a release that has ended."""
 
-from __future__ import annotations
-
 import json
 import random
 import re

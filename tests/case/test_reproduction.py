@@ -1,7 +1,5 @@
 """Support's own reproduction and a removal lead where KB 810986 says."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

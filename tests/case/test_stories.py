@@ -5,8 +5,6 @@ follows, with `[exit N]` if the exit code is not 0. After each step that records
 of `next` and `conduct`. `UPDATE_GOLDEN=1` rewrites the output, which must then be reviewed.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

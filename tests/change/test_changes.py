@@ -1,7 +1,5 @@
 """The laws of checking a change, the effects of typical changes, and the command."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

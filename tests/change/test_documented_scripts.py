@@ -1,7 +1,5 @@
 """The shell and Ansible examples of "Before a change" stop a harmful change and let a harmless one through."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from pathlib import Path

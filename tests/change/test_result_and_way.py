@@ -1,7 +1,5 @@
 """The result of a change and the way there: prerequisites, gaps, unknown ends, new platforms and purchases."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Laws that changes, plans and timelines share: what is implied counts, every way is shown, and every step is real and worthwhile."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor, read_evidence

@@ -1,7 +1,5 @@
 """The command: exit codes, outputs, and error messages."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Completion: the candidates, and the scripts for four shells."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Help: by command, by word, and as a manual page."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from pathlib import Path

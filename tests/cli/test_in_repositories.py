@@ -1,7 +1,5 @@
 """The GitHub Action and the pre-commit hook in a large repository, and the encoding of formats for programs."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import os

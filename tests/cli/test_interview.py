@@ -1,7 +1,5 @@
 """`ask` without a question: one question at a time, with the answers saved in a file."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """No option that writes a file destroys one. The options come from the parsers, so a new one must be listed here."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

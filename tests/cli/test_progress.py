@@ -1,7 +1,5 @@
 """The progress line appears only in a terminal, and never mixes with a result."""
 
-from __future__ import annotations
-
 from supportable.cli import progress, terminal
 
 

@@ -1,7 +1,5 @@
 """The same input gives the same bytes in another process, in which sets of strings have a different order."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 

@@ -1,7 +1,5 @@
 """Display settings: the user's file, `--color` and the width. None of them changes an answer."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

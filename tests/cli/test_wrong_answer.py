@@ -1,7 +1,5 @@
 """`check --report-wrong` writes an anonymised file that reproduces the answer."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 DAYS = ("--as-of", "2026-12-18", "--known", "2026-12-18")

@@ -3,8 +3,6 @@
 `UPDATE_GOLDEN=1` regenerates them; check the changes against the evidence.
 """
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """For every command suggested for finding a fact, its output is read or the message names the field to fill in."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

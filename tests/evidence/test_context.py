@@ -1,7 +1,5 @@
 """A value counts only in its context: the machine that printed it, the commands after it, and the cluster that it belongs to."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.evidence.read import read_files

@@ -1,7 +1,5 @@
 """Lists of modules and drivers give the same products wherever they stand, and a vendor's own modules raise no alarm."""
 
-from __future__ import annotations
-
 from itertools import permutations
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """An operating system that no policy covers becomes an unknown fact with a source."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.evidence.read import read_files

@@ -1,7 +1,5 @@
 """The reader table in `docs/reference/evidence-formats.md`, and the list of unread files in `docs/reference/evidence.md`."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

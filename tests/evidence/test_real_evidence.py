@@ -1,7 +1,5 @@
 """Every real evidence file gives facts or is listed as unread with a reason, and none causes a crash."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

@@ -1,7 +1,5 @@
 """Scores the readers on typical command outputs, using the expected facts stored with them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import yaml

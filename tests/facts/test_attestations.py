@@ -1,7 +1,5 @@
 """Attestations have an age, and a full validation covers only changes made on earlier dates."""
 
-from __future__ import annotations
-
 from datetime import date
 
 from hypothesis import given

@@ -1,7 +1,5 @@
 """The catalogue of third-party products: every name finds its own product, and ordinary words find none."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.ask.system_description import read_description

@@ -1,7 +1,5 @@
 """Third-party components: every way of writing one gives the same component and answer, and removing one leaves the others."""
 
-from __future__ import annotations
-
 import json
 
 import jsonschema

@@ -1,7 +1,5 @@
 """The laws of the traversals that all code on conditions shares."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from hypothesis import given

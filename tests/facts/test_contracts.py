@@ -1,7 +1,5 @@
 """Support contracts that have ended do not count."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

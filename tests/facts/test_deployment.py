@@ -1,7 +1,5 @@
 """Merging observations: agreement, disagreement, unnamed machines, and lists that do not match."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.facts.assembly import assemble

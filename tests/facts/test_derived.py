@@ -1,7 +1,5 @@
 """Derived facts cite their sources, and stated facts take precedence."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.facts.assembly import assemble

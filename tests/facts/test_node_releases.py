@@ -1,7 +1,5 @@
 """The application's release and those of its nodes are kept in step."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Deployment, Known, deployment_from

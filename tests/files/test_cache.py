@@ -1,7 +1,5 @@
 """A cache entry is used only while its sources are unchanged and no other user can have written it."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

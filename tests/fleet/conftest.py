@@ -1,7 +1,5 @@
 """Fixtures shared by the fleet tests."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Iterator
 

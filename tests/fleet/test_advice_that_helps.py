@@ -1,7 +1,5 @@
 """A fleet's advice agrees with the check of each system: what lasts, what can be bought, and what to do first."""
 
-from __future__ import annotations
-
 import csv
 import json
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Each row of a fleet gets the answer of `check`, and the answers are counted by problem."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

@@ -1,7 +1,5 @@
 """Worker processes give the same answers as one process, and none of them is left behind."""
 
-from __future__ import annotations
-
 import json
 import os
 import signal

@@ -1,7 +1,5 @@
 """Splitting a change between its causes."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from itertools import permutations, product
 

@@ -1,7 +1,5 @@
 """Fleet commands give each deployment the same verdict as `check`, and write their output table completely or not at all."""
 
-from __future__ import annotations
-
 import csv
 import json
 import os

@@ -1,7 +1,5 @@
 """The fleet documentation stays current: its example parses, and it covers everything that the parser accepts."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Every release that reaches end of support is reported, regardless of other facts, in every format."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 

@@ -1,7 +1,5 @@
 """The first page of `fleet check --format html`: each system is counted once, and the actions are those of `fleet plan`."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

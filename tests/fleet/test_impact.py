@@ -1,7 +1,5 @@
 """The ranking of changes counts the deployments that they fix, and the best sets match exhaustive search."""
 
-from __future__ import annotations
-
 from itertools import combinations
 
 from hypothesis import given, settings

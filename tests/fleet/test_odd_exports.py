@@ -1,7 +1,5 @@
 """No export stops the fleet commands, and each system gets the answer that `check` gives for its cells alone."""
 
-from __future__ import annotations
-
 import csv
 import itertools
 import json

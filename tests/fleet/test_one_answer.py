@@ -1,7 +1,5 @@
 """Every output of `fleet` gives a cluster the answer that `check` gives for the same facts."""
 
-from __future__ import annotations
-
 import csv
 import json
 import random

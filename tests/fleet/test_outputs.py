@@ -1,7 +1,5 @@
 """Fleet outputs: every destination returns the rows that were written, and is written completely or not at all."""
 
-from __future__ import annotations
-
 import csv
 import gzip
 import io
@@ -333,7 +331,7 @@ def count(kind: str, place: str, table: str = "out") -> int | None:
     try:
         with closing(sqlite3.connect(path) if kind == "sqlite" else duckdb.connect(path)) as connection:
             return connection.execute(f"SELECT count(*) FROM {table}").fetchone()[0]
-    except (sqlite3.OperationalError, duckdb.CatalogException):
+    except sqlite3.OperationalError, duckdb.CatalogException:
         return None
 
 

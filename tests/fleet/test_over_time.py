@@ -1,7 +1,5 @@
 """Fleet forecasts and comparisons: each date agrees with `check`, shares add up, and the real command shows them."""
 
-from __future__ import annotations
-
 import csv
 import json
 import shutil

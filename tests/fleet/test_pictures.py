@@ -1,7 +1,5 @@
 """Fleet charts: the segments add up, and every label is at the position of its number or date."""
 
-from __future__ import annotations
-
 import math
 from datetime import date, timedelta
 from fractions import Fraction

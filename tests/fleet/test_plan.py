@@ -1,7 +1,5 @@
 """`supportable fleet plan`, run in process: the counts add up in every format, and bad input gives a clear error."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,7 +1,5 @@
 """Fleet reports contain every number in every format, escape everything, and are deterministic."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

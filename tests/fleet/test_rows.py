@@ -1,7 +1,5 @@
 """The normal form of a fleet."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 

@@ -1,7 +1,5 @@
 """The configurations described in KB 810986 get the levels that it gives them, with all other documents applied too."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.checking.check import check

@@ -1,7 +1,5 @@
 """Runs the cases of `inputs/kb810986-cases.yaml`, unmodified, through the real command."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

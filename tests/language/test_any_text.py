@@ -1,7 +1,5 @@
 """Fuzz tests with fixed seeds: random templates and questions never raise an unexpected exception."""
 
-from __future__ import annotations
-
 from random import Random
 
 import pytest

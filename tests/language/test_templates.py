@@ -1,7 +1,5 @@
 """The syntax of `docs/packs/phrases.md`: what a template matches, and how mistakes in a vocabulary are reported."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.evidence.phrases.idioms import text_of

@@ -1,7 +1,5 @@
 """Which differences between words are significant when they are compared."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.language.tokens import tokens_of

@@ -1,7 +1,5 @@
 """Sixteen typical clusters, whose plans were checked step by step against the documents that the steps cite."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

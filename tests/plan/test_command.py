@@ -1,7 +1,5 @@
 """`supportable plan` from the user's side: whole outputs, refused input, and the cases with no change or no plan."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

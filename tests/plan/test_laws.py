@@ -1,7 +1,5 @@
 """Properties of every plan, tested on the typical systems, old clusters of every product, and all real evidence."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

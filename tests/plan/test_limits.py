@@ -1,7 +1,5 @@
 """Plans with a target, a limit or little time."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """A plan addresses every problem of `check`, the most urgent first, and leads to the file that it promises."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

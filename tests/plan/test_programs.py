@@ -3,8 +3,6 @@
 `tests/sweeps/test_pairs.py` has the law for all pairs of products.
 """
 
-from __future__ import annotations
-
 import json
 from functools import cache
 

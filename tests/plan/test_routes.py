@@ -1,7 +1,5 @@
 """Plans whose route, deadline or instructions are easy to get wrong."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

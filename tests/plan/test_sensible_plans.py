@@ -1,7 +1,5 @@
 """Plans for clusters that people described in public: no idle step, one rebuild, third parties named, and no dead end."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import CACHE

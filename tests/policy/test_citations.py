@@ -1,7 +1,5 @@
 """A forbidding rule that users meet can be confirmed in its document. `tests/evidence/test_answers.py` tests this on real evidence."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

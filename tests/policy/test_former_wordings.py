@@ -1,7 +1,5 @@
 """Texts that deployment files and stored facts may contain are still recognised after they are reworded."""
 
-from __future__ import annotations
-
 from supportable.evidence.names.index import ways_to_write
 from supportable.facts.derived import derivation_rules, is_derived
 from supportable.facts.fact import Known, Source

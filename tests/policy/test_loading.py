@@ -1,7 +1,5 @@
 """Loading packs: all problems are reported at once with their locations, and damage raises only `PackError`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A policy that lists releases does not cover the next one, so the rules of the previous release are checked for the newest too."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

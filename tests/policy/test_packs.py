@@ -1,7 +1,5 @@
 """The built-in packs load, their examples pass, their mutants are detected, and KB 810986 is encoded completely."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

@@ -1,7 +1,5 @@
 """Built-in packs that do not apply are not loaded, which changes no report. The cache of their heads detects every change."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from types import SimpleNamespace

@@ -1,7 +1,5 @@
 """A fixture for report tests that provides each judgement in turn."""
 
-from __future__ import annotations
-
 import pytest
 
 from judgements import ALL

@@ -1,7 +1,5 @@
 """SARIF and JUnit report the answer of `check`, and agree with its exit code."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from xml.etree import ElementTree

@@ -1,7 +1,5 @@
 """The page is self-contained, escapes everything, and shows the answer first."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import re

@@ -1,7 +1,5 @@
 """JUnit XML: the counts match the evaluated clauses, and an unknown outcome never passes."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from xml.etree import ElementTree

@@ -1,7 +1,5 @@
 """`--full` is the long form of the same answer: laws on a sample of systems and questions."""
 
-from __future__ import annotations
-
 import random
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Markdown has the same content as the text report, and evidence never becomes markup."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

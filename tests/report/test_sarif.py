@@ -1,7 +1,5 @@
 """SARIF 2.1.0: the requirements of the specification that viewers rely on, and that an unknown outcome never passes."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The published schemas accept the command's output and valid user files, and reject invalid ones."""
 
-from __future__ import annotations
-
 import datetime
 import json
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The text report when little is known: rules that would fail, and evidence without facts."""
 
-from __future__ import annotations
-
 import pytest
 
 from judgements import ALL, LISTED, against, clause, deployment, judgement, nothing_known, pack

@@ -1,7 +1,5 @@
 """Searching the rules: results, their annotations, and the index."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The store (schema 2) and the exported case (version 2) from commit 540c535 are read completely and can be extended."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A case exported by commit 6a6ff35 (Oracle on vSphere, with its `case next --all --format json`) still uses its stored policy."""
 
-from __future__ import annotations
-
 import gzip
 import json
 from pathlib import Path

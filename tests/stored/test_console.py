@@ -1,7 +1,5 @@
 """The database and the backup of a released commit are migrated completely, and their answers are updated as dates pass."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import time

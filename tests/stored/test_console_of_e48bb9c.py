@@ -1,7 +1,5 @@
 """The console backup (schema 1) from commit e48bb9c is restored completely and remains usable."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The files that commit 37ef321 wrote or accepted still open completely."""
 
-from __future__ import annotations
-
 import json
 import re
 import shutil

@@ -1,7 +1,5 @@
 """The files that a released commit wrote or accepted still open. `make.py` recorded them."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import zipfile

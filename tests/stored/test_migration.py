@@ -1,7 +1,5 @@
 """The console database of 38bc4d2b is migrated completely or not at all, in SQLite and in PostgreSQL."""
 
-from __future__ import annotations
-
 import gzip
 import signal
 import subprocess

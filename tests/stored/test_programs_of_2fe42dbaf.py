@@ -1,7 +1,5 @@
 """Commit 2fe42dbaf had no list of programs. Its console and its case open with those that it stored in other ways."""
 
-from __future__ import annotations
-
 import gzip
 import json
 from pathlib import Path

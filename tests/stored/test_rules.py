@@ -1,7 +1,5 @@
 """The rules of released commits keep their ids, and a stored waiver keeps applying unless its rule's meaning has changed."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 Ansible reaches each node through a shell inside its namespaces. No systemd runs there, so `systemctl` enables the timer but starts nothing.
 """
 
-from __future__ import annotations
-
 import json
 import subprocess
 from collections.abc import Iterator

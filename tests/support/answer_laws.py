@@ -1,7 +1,5 @@
 """No line of an answer contradicts another. Each law reads the answer's records, and yields what breaks it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.answer.answer import Answer

@@ -1,7 +1,5 @@
 """Make a small fleet use worker processes, also from a process of the server, which cannot import a test module."""
 
-from __future__ import annotations
-
 import subprocess
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Follows the commands that a case prints, with each possible outcome, until no new state appears."""
 
-from __future__ import annotations
-
 import lzma
 import shlex
 from collections import deque

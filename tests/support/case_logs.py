@@ -1,7 +1,5 @@
 """Case logs for the tests, and helpers that modify a store directly in its database."""
 
-from __future__ import annotations
-
 import sqlite3
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Generated cases: the duties of KB 810986, and random sequences of commands."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from hypothesis import strategies as st

@@ -4,8 +4,6 @@ A test is slow if `tests/slow-tests.txt` lists it, so a new test is cheap. If th
 installing, the cheap run skips it and notes it in pytest's cache, and the slow run takes it from there.
 """
 
-from __future__ import annotations
-
 import pytest
 
 import prerequisites

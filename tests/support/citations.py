@@ -1,7 +1,5 @@
 """Tells whether a reader can confirm a rule in its document."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import cache

@@ -1,7 +1,5 @@
 """Runs the real collector on a folder that acts as a node's root. Only programs that a test puts there can be found."""
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Sequence
 from pathlib import Path

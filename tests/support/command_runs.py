@@ -1,7 +1,5 @@
 """Two equivalent ways to run the command: in the test's process, which is faster, or in a subprocess."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """A console in the test's own process, without threads or workers: the test decides when time passes and background work runs."""
 
-from __future__ import annotations
-
 import contextlib
 import json
 import pickle

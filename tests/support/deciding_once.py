@@ -1,7 +1,5 @@
 """Caches the search for deciding facts across verdicts with the same undecided clauses and values."""
 
-from __future__ import annotations
-
 from supportable.policy.engine.clauses import fields_read
 from supportable.policy.engine.compile import CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS
 from supportable.verdict.judge import Verdict

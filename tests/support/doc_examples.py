@@ -1,7 +1,5 @@
 """Extracts the commands from the README and the docs, and the transcripts, in which `$ ` marks the input."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator

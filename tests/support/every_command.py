@@ -1,7 +1,5 @@
 """Runs nearly every command, in every format, in one new process. Several tests share the result."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

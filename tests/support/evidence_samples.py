@@ -3,8 +3,6 @@
 They are small and synthetic, with every kind of line that the reader uses. Real evidence is stored outside the repository.
 """
 
-from __future__ import annotations
-
 from windows_samples import BLITZ, DRIVERS, DRIVERS_CSV, LOADED_MODULES, MULTIPATH, SETUP_SUMMARY, SYSTEM_DRIVERS, VALIDATION_RESULT
 
 Sample = tuple[str, bytes]

@@ -4,8 +4,6 @@ The distinct answers come first, numbered, and then the bundles. Bundles with th
 versions, texts) beside each path. A file that no reader recognises also counts as a bundle, and its row gives the reason.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 from textwrap import wrap

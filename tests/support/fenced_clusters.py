@@ -1,7 +1,5 @@
 """Healthy Pacemaker clusters of each kind of fencing, the ways to break them, and their CIBs."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from itertools import count

@@ -3,8 +3,6 @@
 It starts at noon on the day of the newest pack revision. On an earlier day, some documents would not have been read yet.
 """
 
-from __future__ import annotations
-
 import os
 import runpy
 import time

@@ -1,7 +1,5 @@
 """Fleet results for testing reports: a realistic one, empty ones and generated ones."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Generated packs and deployments, shared by all fleet tests because generating them costs more than most tests."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import cache
 from random import Random

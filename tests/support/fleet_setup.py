@@ -3,8 +3,6 @@
 Test modules are imported before this happens, so the tests of these functions call the real ones.
 """
 
-from __future__ import annotations
-
 from functools import cache
 
 import pytest

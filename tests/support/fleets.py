@@ -1,7 +1,5 @@
 """Fleets and packs for testing every engine. They are generated once, so that one query tests many conditions."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterable
 from itertools import product

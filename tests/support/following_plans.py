@@ -3,8 +3,6 @@
 Exempt are the life cycles of the stops, and what a step itself announces.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from typing import NamedTuple

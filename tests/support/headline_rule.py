@@ -1,7 +1,5 @@
 """The rule for headlines, as a check on the `answer` object of the JSON output."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Judgements for testing reports: decided, undecided, not covered, several issuers, many nodes and hostile names."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 
 from supportable.answer.assessment import assessment_of

@@ -1,7 +1,5 @@
 """Helpers for lab tests: writing a lab, running it in this process or in one that can be killed, and inspecting processes."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """A real SMTP server and a webhook receiver on loopback, for tests of notifications."""
 
-from __future__ import annotations
-
 import asyncio
 import datetime
 import email

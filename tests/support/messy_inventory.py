@@ -4,8 +4,6 @@ It has inconsistent spelling, case and spacing, unofficial abbreviations, missin
 customers that use the same ids. `rows_of_nodes` and `rows_of_deployments` yield Arrow batches; their mappings are defined here too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import chain
 from pathlib import Path

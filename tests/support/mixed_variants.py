@@ -1,7 +1,5 @@
 """Variants of the typical systems whose last node is a release ahead, a release behind, or on another platform."""
 
-from __future__ import annotations
-
 import csv
 from collections.abc import Iterable, Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """Mock nodes for seven kinds of cluster, with files and programs in the formats of the real ones."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable
 from pathlib import Path

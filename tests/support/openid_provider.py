@@ -1,9 +1,6 @@
 """OpenID providers on loopback: oidc-provider-mock as a real program, and a mock that issues faulty tokens on purpose."""
 
-from __future__ import annotations
-
 import json
-import os
 import socket
 import subprocess
 import sys
@@ -18,8 +15,6 @@ from urllib.parse import parse_qsl
 from joserfc import jwt
 from joserfc.jwk import ECKey
 
-from fixed_day import extend_python_path
-from prerequisites import require
 from team_server import ACCESS, free_port
 
 

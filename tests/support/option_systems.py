@@ -1,7 +1,5 @@
 """The table of systems for the sweep of options, each as a file, a question and an inventory."""
 
-from __future__ import annotations
-
 import csv
 import json
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Writes the smallest Outlook message (MS-OXMSG in a compound file, MS-CFB) that a reader accepts."""
 
-from __future__ import annotations
-
 import struct
 from datetime import UTC, datetime
 

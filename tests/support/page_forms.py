@@ -1,7 +1,5 @@
 """Reads the forms of a page, to send them as a browser without scripts would."""
 
-from __future__ import annotations
-
 from html.parser import HTMLParser
 from typing import NamedTuple
 

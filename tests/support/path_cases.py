@@ -5,8 +5,6 @@ node, treating identical nodes as interchangeable. It has no stages: it takes on
 and may do anything else in between. It evaluates whole deployments, without the planner's shortcuts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from heapq import heappop, heappush
 from itertools import chain, combinations

@@ -7,8 +7,6 @@ dates. The shipped dates are judged by `policy lint` and by `tests/test_shipped_
 usage: python tests/support/pinned_dates.py [PACK ...]   pins the shipped dates of these packs, or of all and of the common programs
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """Small records and invented rules, for tables that test one deciding function."""
 
-from __future__ import annotations
-
 import pytest
 
 import judgements

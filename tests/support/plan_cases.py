@@ -3,8 +3,6 @@
 They are synthetic but realistic: each value is one that the clauses name for its field, and nodes are identical with a few exceptions.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from random import Random
 

@@ -3,21 +3,16 @@
 Look for programs only through this module, which also checks that the test belongs to `make test-system`.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 from importlib import import_module
 from importlib.util import find_spec
 from pathlib import Path
 from types import ModuleType
-from typing import TypeVar
 
 import pytest
 
 from real_evidence import FOLDER, find_complete_folder, read_manifest
-
-T = TypeVar("T")
 
 INPUTS = Path(__file__).parents[1] / "inputs"
 SHARED = Path(__file__).parents[3] / "shared"
@@ -55,7 +50,6 @@ PACKAGES = {
     "groff-base": ["groff"],
     "mariadb-server-core mariadb-client-core galera-4": ["mariadbd", "mariadb", "mariadb-install-db", "libgalera_smm.so"],
     "mawk": ["mawk"],
-    "nodejs npm": ["node", "npm"],
     "openssh-server": ["sshd", "ssh", "ssh-keygen"],
     "pacemaker corosync pacemaker-cli-utils iproute2 procps": [
         *("pacemakerd", "corosync", "cibadmin", "crm_attribute", "crm_mon", "crm_resource", "crm_standby", "ip", "pgrep"),
@@ -75,10 +69,11 @@ PACKAGES = {
     "zsh": ["zsh"],
 }
 """Debian packages, and the programs and files in them that tests ask for. `.ci/run` must install each of these packages."""
-_PACKAGES_OF = {name: packages for packages, names in PACKAGES.items() for name in names} | {"pwsh": "powershell"}
+_CONDA_PACKAGES = {"pwsh": "powershell", "node": "nodejs", "npm": "nodejs"}
+_PACKAGES_OF = {name: packages for packages, names in PACKAGES.items() for name in names} | _CONDA_PACKAGES
 
 
-def require(found: T | None, reason: str) -> T:
+def require[T](found: T | None, reason: str) -> T:
     """Return `found`. If it is false, skip the test, or fail it in CI; `reason` says what is missing and how to get it."""
     if found:
         return found
@@ -127,5 +122,5 @@ def windows_python() -> Path:
 
 
 def _missing(name: str) -> str:
-    installer = "micromamba install --channel conda-forge" if name == "pwsh" else "apt-get install"
+    installer = "micromamba install --channel conda-forge" if name in _CONDA_PACKAGES else "apt-get install"
     return f"`{name}` is not installed: {installer} {_PACKAGES_OF[name]}"

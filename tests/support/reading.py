@@ -1,7 +1,5 @@
 """Helpers for reader tests: the facts of a text as a plain table, and the location of the real evidence."""
 
-from __future__ import annotations
-
 from prerequisites import EVIDENCE
 from supportable.evidence.concluding.hints import resolve_hints
 from supportable.evidence.file_text import text_of

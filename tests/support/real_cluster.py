@@ -1,7 +1,5 @@
 """The real three-node cluster: its prerequisites, and a lock that allows one run at a time."""
 
-from __future__ import annotations
-
 import fcntl
 import json
 import os

@@ -1,7 +1,5 @@
 """Patroni with PostgreSQL, and MariaDB with Galera, from the distribution's packages: small clusters on loopback, in one folder."""
 
-from __future__ import annotations
-
 import os
 import platform
 import pwd

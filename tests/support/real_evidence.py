@@ -3,8 +3,6 @@
 `tests/real-evidence.tsv` has a row for each file. Its column `part` says how the file is cut out of a larger one: see `cut_out`.
 """
 
-from __future__ import annotations
-
 import argparse
 import ast
 import csv
@@ -122,7 +120,7 @@ def _write_file(entry: Entry, clone: Path, folder: Path) -> None:
     source = _read_object(clone, "blob", f"{entry.commit}:{entry.path}")
     try:
         data = cut_out(entry.part, source)
-    except (LookupError, ValueError, SyntaxError, tarfile.TarError):
+    except LookupError, ValueError, SyntaxError, tarfile.TarError:
         raise SourceError(f"{entry.path} has no part `{entry.part}`; correct {MANIFEST.name}") from None
     if not entry.matches(data):
         raise SourceError(f"{entry.file} has the hash {hashlib.sha256(data).hexdigest()}; check its row in {MANIFEST.name}")

@@ -3,8 +3,6 @@
 The outputs come from the documented library and the command, so this file also records an earlier commit.
 """
 
-from __future__ import annotations
-
 import argparse
 import difflib
 import gc

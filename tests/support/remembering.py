@@ -1,7 +1,5 @@
 """Remembers the results of functions that depend only on their arguments and on the catalogue of fields."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Set
 from functools import wraps
 

@@ -3,8 +3,6 @@
 `Console(folder, database=server.new_database())` runs one on PostgreSQL. With TESTS_DATABASE=postgresql all do, unless given `database=""`.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re
@@ -73,7 +71,7 @@ def as_far_as(now: object, then: object) -> object:
     if isinstance(now, dict) and isinstance(then, dict):
         return {name: as_far_as(value, then[name]) for name, value in now.items() if name in then}
     if isinstance(now, list) and isinstance(then, list) and len(now) == len(then):
-        return list(map(as_far_as, now, then))
+        return list(map(as_far_as, now, then, strict=False))
     return now
 
 

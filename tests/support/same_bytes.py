@@ -3,8 +3,6 @@
 A line that begins with `solver` is planned by the solver from the start, not only when the search takes too long.
 """
 
-from __future__ import annotations
-
 import contextlib
 import gc
 import io

@@ -1,7 +1,5 @@
 """A sample inventory of 300 clusters, one row per node, with gaps and unrecognised names, and its mapping."""
 
-from __future__ import annotations
-
 import csv
 import random
 from pathlib import Path

@@ -1,20 +1,15 @@
 """A pytest plugin that divides the cases that CI runs: a seeded sample for `make test`, and the rest for `make test-system`."""
 
-from __future__ import annotations
-
 import hashlib
 from collections import defaultdict
 from collections.abc import Callable, Iterable
 from contextlib import AbstractContextManager
 from enum import Enum
 from math import ceil
-from typing import TypeVar
 from unittest.mock import patch
 
 import pytest
 from hypothesis import is_hypothesis_test, settings
-
-T = TypeVar("T")
 
 NOT_IN_SAMPLE = pytest.mark.system("`make test` runs a sample of these cases")
 
@@ -31,7 +26,7 @@ class Part(Enum):
     SAMPLE = "sample"
     REST = "rest"
 
-    def of(self, cases: Iterable[T], *, one_in: int, key: Callable[[T], str] | None = None) -> list[T]:
+    def of[T](self, cases: Iterable[T], *, one_in: int, key: Callable[[T], str] | None = None) -> list[T]:
         """Return this part of the cases, in their order. The sample has at least one.
 
         A case is chosen by its position, or by the name that `key` gives it.

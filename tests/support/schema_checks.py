@@ -1,7 +1,5 @@
 """Cached validators for the published schemas. `tests/report/test_schemas.py` checks that the schemas themselves are valid."""
 
-from __future__ import annotations
-
 import json
 
 from jsonschema import Draft202012Validator, validators

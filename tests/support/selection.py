@@ -1,7 +1,5 @@
 """A pytest plugin that assigns each test to `make test`, `make test-system` and `make sweep`, and to a worker."""
 
-from __future__ import annotations
-
 import re
 from importlib.util import find_spec
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Runs the shell script of `collect --shell` with nothing on its path but a shell and the tools that it names."""
 
-from __future__ import annotations
-
 import re
 import shlex
 import shutil

@@ -1,7 +1,5 @@
 """The built-in packs, and the work on packs that all tests of a run share: parsing, unpickling and compiling."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import pickle

@@ -4,8 +4,6 @@
 An entry is a file, or a function with all its cases: `tests/test_selection.py::test_two_groups_of_one_file_get_a_worker_each`.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections import defaultdict

@@ -3,8 +3,6 @@
 They use `random`, because generating a pack with Hypothesis takes a hundred times as long as evaluating it.
 """
 
-from __future__ import annotations
-
 from random import Random
 
 from strategies import SOURCE, TIERS, TOP, VALUES, clause, of_listing

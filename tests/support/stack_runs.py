@@ -1,7 +1,5 @@
 """Runs `check`, `plan`, `--change` and `--apply-to` on a deployment file, and keeps what the laws on stacks read."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

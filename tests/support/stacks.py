@@ -3,8 +3,6 @@
 Major releases come from the packs, so a new one joins by itself.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from itertools import combinations, pairwise, product
 from typing import NamedTuple

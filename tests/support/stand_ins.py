@@ -1,7 +1,5 @@
 """Stand-ins on loopback for Slack, Teams and Microsoft 365. They check and answer as the providers' documents say; none is the real one."""
 
-from __future__ import annotations
-
 import base64
 import json
 import select

@@ -1,7 +1,5 @@
 """Deployments written straight into a console's database, and the background work of a server without its pages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from hashlib import sha256

@@ -1,7 +1,5 @@
 """Describes what stored files give as plain values, and finds what today's result lacks of a recorded one."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

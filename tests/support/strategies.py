@@ -1,7 +1,5 @@
 """Hypothesis strategies for conditions, packs and deployments, over so few real fields that they often interact."""
 
-from __future__ import annotations
-
 from hypothesis import strategies as st
 
 from supportable.errors import Place

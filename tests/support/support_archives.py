@@ -1,7 +1,5 @@
 """Small support archives of each kind, for a cluster `web` with fencing off, and the ways in which people pack them."""
 
-from __future__ import annotations
-
 import io
 import stat
 import tarfile

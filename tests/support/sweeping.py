@@ -3,21 +3,16 @@
 A loop takes the fixture `sweep`. Parameters and Hypothesis examples take the marker `swept`.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict, deque
 from collections.abc import Callable, Hashable, Iterable, Iterator
 from dataclasses import dataclass, field
 from itertools import islice
-from typing import TypeVar
 
 import pytest
 from hypothesis import is_hypothesis_test
 
 from sampling import limit_examples, seeded_order
-
-T = TypeVar("T")
 
 
 @dataclass
@@ -33,7 +28,7 @@ class Sweep:
         """Whether every case runs, so that a test may assert a total or a share."""
         return not self.is_sampled and not self.matching
 
-    def of(
+    def of[T](
         self,
         cases: Iterable[T],
         *,
@@ -72,7 +67,7 @@ class Sweep:
         self.figures.append(line)
 
 
-def _put_preferred_first(items: Iterable[T], is_preferred: Callable[[T], object]) -> Iterator[T]:
+def _put_preferred_first[T](items: Iterable[T], is_preferred: Callable[[T], object]) -> Iterator[T]:
     others = []
     for item in items:
         if is_preferred(item):

@@ -1,7 +1,5 @@
 """A real team server in a process of its own, and bundles for it. The clients connect to loopback, and send what a proxy would add."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

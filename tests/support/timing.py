@@ -4,8 +4,6 @@ Tests share results: a fixture, a cached function's value, or whatever an `xdist
 uses one waits for it, so a test's line also names the results that it used.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import os

@@ -1,7 +1,5 @@
 """Two sample packs that refer a customer to each other: a support provider's and a cluster vendor's."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 HEAD = """\

@@ -4,8 +4,6 @@ Those systems state everything that their rules need, so they do not reach the c
 seeded by the system's own text: a new pack case adds variants and changes no other.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterable, Iterator
 from copy import deepcopy

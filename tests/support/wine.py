@@ -3,8 +3,6 @@
 Wine is not Windows: see docs/reference/command.md.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

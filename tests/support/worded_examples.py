@@ -1,7 +1,5 @@
 """Says the failing example of each requirement in three ways: by identifiers, as a file of names, and as a question."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 

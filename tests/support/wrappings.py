@@ -1,7 +1,5 @@
 """Applies typical pasting changes to each text format and tabulates the facts that survive, for `test_wrappings.py`."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Evaluates each requirement of a pack, on a date, for a cluster that is described in one line."""
 
-from __future__ import annotations
-
 from supportable.authoring.testing.examples import example_deployment
 from supportable.errors import Place
 from supportable.files.strict_yaml import parse_yaml_tree

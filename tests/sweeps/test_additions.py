@@ -3,8 +3,6 @@
 One more file in a folder hides no problem from a gate.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """No default stands in for what the input denies, and harmless additions cost no yes."""
 
-from __future__ import annotations
-
 import errno
 import os
 from collections import Counter

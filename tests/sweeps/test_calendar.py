@@ -3,8 +3,6 @@
 The stacks are the plain ones, and each minor release with each offer. Each is followed from today to the day on which it loses support.
 """
 
-from __future__ import annotations
-
 import csv
 import json
 import re

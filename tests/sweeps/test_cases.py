@@ -8,8 +8,6 @@ is a breach.
 `CASE_TEXTS=FILE` writes each distinct step and paragraph of a letter to a file, to be read beside the article.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -4,8 +4,6 @@ The programs work on CIB files, without a cluster. So the fixes that start SBD a
 watchdog timeout set with `pcs`, which refuses that without SBD.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -1,7 +1,5 @@
 """In the console, clicking leads to a verdict, and the facts that the API returns give the same answer again."""
 
-from __future__ import annotations
-
 import json
 import random
 from collections import Counter

@@ -1,7 +1,5 @@
 """An output gives the same facts alone, beside a sentence, and beside each other output of its platform."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from itertools import permutations, product

@@ -1,7 +1,5 @@
 """An option changes only what it names: each command and option that judges a system has a relation to plain `check`, and keeps it."""
 
-from __future__ import annotations
-
 import csv
 import json
 import re

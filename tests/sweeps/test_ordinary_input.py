@@ -1,7 +1,5 @@
 """The slips and habits of ordinary input: broken YAML, empty values, and members that are not named like their hosts."""
 
-from __future__ import annotations
-
 import json
 from itertools import product
 

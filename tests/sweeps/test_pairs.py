@@ -4,8 +4,6 @@ Each product with end dates takes part with its newest release that has ended, a
 an ended second product is Act now, and one with two current products raises no alarm.
 """
 
-from __future__ import annotations
-
 import csv
 import json
 from collections.abc import Iterator

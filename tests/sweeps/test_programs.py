@@ -3,8 +3,6 @@
 The deployment file is the measure. `test_pairs.py` says what its group must be, and chooses the pairs.
 """
 
-from __future__ import annotations
-
 import html
 import json
 import re

@@ -4,8 +4,6 @@ This shows that the two ways in agree. It does not show that other people's word
 A feature that fails under `uses` is never green under a descriptive key.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from enum import Enum
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """No supported system fails any single rule through `ask --rule`."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from unittest.mock import patch
 

@@ -5,8 +5,6 @@ No step is absurd (`STEP_LAWS`), nor for mixed hosts, nodes on two platforms, or
 `routes.txt` has the route of each physical stack. `UPDATE_GOLDEN=1` rewrites the lines of the stacks that run; read the diff.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections import Counter

@@ -3,8 +3,6 @@
 `--matching .` takes all cases of the packs, which is seven times the work. Clusters whose nodes differ have a law of their own.
 """
 
-from __future__ import annotations
-
 import traceback
 from functools import cache
 

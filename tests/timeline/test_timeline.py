@@ -1,7 +1,5 @@
 """`supportable timeline`: golden transcripts, agreement with `check`, and every output format."""
 
-from __future__ import annotations
-
 import json
 import os
 import random

@@ -1,7 +1,5 @@
 """A fixture for lab tests: a lab in its own folder."""
 
-from __future__ import annotations
-
 import pytest
 
 from lab_runs import Written

@@ -1,7 +1,5 @@
 """The search for causes: agreement with brute force, the number of trials, error rates, and resuming."""
 
-from __future__ import annotations
-
 from itertools import chain, combinations
 from random import Random
 

@@ -1,7 +1,5 @@
 """Sequential decisions on trials: error rates by simulation, properties on generated trials, and numbers against exact results."""
 
-from __future__ import annotations
-
 from fractions import Fraction
 from itertools import product
 from math import comb, log

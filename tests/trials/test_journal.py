@@ -1,7 +1,5 @@
 """The output of a run: redacted, bounded in size, and in a journal that survives crashes and detects invalid lines."""
 
-from __future__ import annotations
-
 import json
 import resource
 import signal

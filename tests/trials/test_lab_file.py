@@ -1,7 +1,5 @@
 """Lab files: valid input, and every mistake with its location and a hint."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from pathlib import Path

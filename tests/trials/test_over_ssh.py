@@ -1,7 +1,5 @@
 """Commands over SSH, through a real OpenSSH server on this machine's loopback."""
 
-from __future__ import annotations
-
 import getpass
 import os
 import signal

@@ -1,7 +1,5 @@
 """Trials performed by real processes: order, outcomes, limits, interrupts, crashes."""
 
-from __future__ import annotations
-
 import json
 import os
 import random

@@ -1,7 +1,5 @@
 """The lab of `examples/lab-counter` on a real Pacemaker cluster: a fault of the failover, and a fault of the service itself."""
 
-from __future__ import annotations
-
 import datetime
 import os
 import subprocess

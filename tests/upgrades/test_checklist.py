@@ -1,7 +1,5 @@
 """Instructions stand in the order of the work, and fit the stated system."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

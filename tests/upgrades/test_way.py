@@ -1,7 +1,5 @@
 """The way between two releases, and its agreement with the vendors' rules."""
 
-from __future__ import annotations
-
 from itertools import combinations
 
 import pytest

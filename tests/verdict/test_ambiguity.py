@@ -1,7 +1,5 @@
 """A clause is permanently unknown exactly if the lenient and the strict reading of its document differ."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

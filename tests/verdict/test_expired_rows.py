@@ -1,7 +1,5 @@
 """Which expired rows of dated tables a finding names."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

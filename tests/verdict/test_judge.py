@@ -1,7 +1,5 @@
 """Verdicts: how findings are combined, how a clause that raises is handled, and how precedence is reported."""
 
-from __future__ import annotations
-
 import pytest
 
 from strategies import DOCUMENT, TIERS, clause

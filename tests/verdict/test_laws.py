@@ -1,7 +1,5 @@
 """Properties of verdicts, tested on generated packs and deployments."""
 
-from __future__ import annotations
-
 from itertools import combinations, product
 from math import prod
 

@@ -1,7 +1,5 @@
 """An unmet recommendation on support contracts names the vendor whose contract is missing."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

@@ -4,8 +4,6 @@ A scenario is a folder with `note.md` (one sentence), `arguments.txt` (what `che
 `evidence/` or `evidence.txt` (a path in the checkout). `UPDATE_GOLDEN=1` rewrites the expected output, for a reviewer to read.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 from pathlib import Path

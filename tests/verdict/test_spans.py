@@ -1,7 +1,5 @@
 """A timeline agrees with evaluating each date separately, and nothing changes between its dates."""
 
-from __future__ import annotations
-
 from datetime import date
 from itertools import pairwise
 

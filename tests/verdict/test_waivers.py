@@ -1,7 +1,5 @@
 """Waivers: what they change, what they never change, and when they apply."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 
 import pytest

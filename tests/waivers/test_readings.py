@@ -1,7 +1,5 @@
 """Readings (proposed rule changes) have their stated effect, are minimal, and respect precedence."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

@@ -1,7 +1,5 @@
 """`supportable explain --why-not` and `supportable waiver request`: golden transcripts, and refused input."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

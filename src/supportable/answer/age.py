@@ -1,7 +1,5 @@
 """Says how old the end dates are. Their age is that of their sources, not of the day on which a copy was read."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from supportable.facts.dates import add_days

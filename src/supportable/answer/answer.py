@@ -162,7 +162,7 @@ class Answer(NamedTuple):
     remarks: Remarks = Remarks()
     list_remarks: ListRemarks = ListRemarks()
     apart_from_end: parts.ApartFromEnd | None = None
-    apart_from_limits: "Answer | None" = None
+    apart_from_limits: Answer | None = None
     """Where a check found limited support, the answer without the findings that limit it."""
     no_cluster_found: bool = False
     """Whether this is one machine whose whole package list has no cluster software."""
@@ -232,7 +232,7 @@ class Answer(NamedTuple):
     def __repr__(self) -> str:
         return f"<Answer {self.status}: {self.headline}>"
 
-    def with_overdue(self, reason: str) -> "Answer":
+    def with_overdue(self, reason: str) -> Answer:
         """Return the answer for facts that may be out of date, which is never Fine. Without a `reason`, nothing changes."""
         if not reason or self.group is not Group.FINE:
             return self

@@ -1,7 +1,5 @@
 """Judges a system whose support has ended by all the other rules."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.answer.assessment import RuleEvaluation, assess

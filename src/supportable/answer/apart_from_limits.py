@@ -4,8 +4,6 @@ The status `limited` outranks all that is undecided. SQL Server 2016 is "open", 
 is "limited". `--require limited` reads this second decision, so that the hypervisor cannot hide the ended release.
 """
 
-from __future__ import annotations
-
 from supportable.answer.assessment import RuleEvaluation, assess
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import SharedCache

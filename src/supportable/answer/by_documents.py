@@ -1,7 +1,5 @@
 """The short answer by chosen documents: their rules alone, under the ordinary assumptions."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.answer import Answer

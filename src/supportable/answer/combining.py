@@ -6,11 +6,8 @@ With `combine_systems`, the user has all of them: each keeps its rows and dates,
 If one system is supported and another has limited support, the first gives "open" and compares them, and the second gives "limited".
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from itertools import chain
-from typing import TypeVar
 
 from supportable.answer.answer import TypedWords
 from supportable.answer.caveats import Caveats
@@ -26,8 +23,6 @@ REFUSED = frozenset({LIMITED, NOT_SUPPORTED})
 
 _WORST_FIRST = (NOT_SUPPORTED, LIMITED, NOT_COVERED, OPEN, SUPPORTED)
 _WORST_ROW_FIRST = (RowStatus.NOT_SUPPORTED, RowStatus.LIMITED, RowStatus.OPEN, RowStatus.NOT_CHECKED, RowStatus.SUPPORTED)
-
-Item = TypeVar("Item", bound=Hashable)
 
 
 def combine_candidates(by_name: Mapping[str, Decision]) -> Decision:
@@ -207,6 +202,6 @@ def _join_details(parts: Sequence[Details]) -> Details:
     )
 
 
-def _union(lists: Iterable[Iterable[Item]]) -> tuple[Item, ...]:
+def _union[Item: Hashable](lists: Iterable[Iterable[Item]]) -> tuple[Item, ...]:
     """Return the items of all lists in order, each once."""
     return tuple(dict.fromkeys(chain.from_iterable(lists)))

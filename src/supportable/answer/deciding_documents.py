@@ -1,7 +1,5 @@
 """Finds the documents behind a partial result: that of the worst problem, and that with the table of releases."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.evaluation.outcomes import ClauseOutcome

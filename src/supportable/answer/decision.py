@@ -4,7 +4,7 @@ It has no headline and no note. Only the items of its lists, such as a problem o
 """
 
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, NamedTuple, TypeAlias
+from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.answer import parts
 from supportable.answer.answer import PolicyDataAge, TypedWords
@@ -49,7 +49,7 @@ class Guess(NamedTuple):
     """A question that asks to confirm what the evidence only suggests, and the decision if it is confirmed."""
 
     question: parts.OpenQuestion
-    then: "Decision"
+    then: Decision
     system: str = ""
     """The name of the operating system, if that is what was guessed."""
 
@@ -57,11 +57,11 @@ class Guess(NamedTuple):
 class Comparison(NamedTuple):
     """Systems whose decisions differ, by name. If the names are releases that were tried, `field` holds them."""
 
-    candidates: tuple[tuple[str, "Decision"], ...]
+    candidates: tuple[tuple[str, Decision], ...]
     field: str = ""
 
 
-HeadlineSubject: TypeAlias = "LifeCycle | NodeLimit | Pairings | Comparison | WorstSystems"
+type HeadlineSubject = LifeCycle | NodeLimit | Pairings | Comparison | WorstSystems
 
 
 class Decision(NamedTuple):
@@ -84,7 +84,7 @@ class Decision(NamedTuple):
     next_steps: tuple[NextStep, ...] = ()
     apart_from_end: PartialResult | None = None
     """Where a life cycle has ended, what the other rules say."""
-    apart_from_limits: "Decision | None" = None
+    apart_from_limits: Decision | None = None
     """Where support is limited, the decision without the findings that limit it."""
     assumed: tuple[parts.Assumption, ...] = ()
     questions: tuple[parts.OpenQuestion, ...] = ()
@@ -108,7 +108,7 @@ class Decision(NamedTuple):
     details: Details = Details()
 
     about: Subject = ONE_SYSTEM
-    headline_subject: "HeadlineSubject | None" = None
+    headline_subject: HeadlineSubject | None = None
     """What the headline is about, where that is not simply the status of one system."""
     asked_advice: parts.Passage | None = None
     """An unmet recommendation on what a question is about."""

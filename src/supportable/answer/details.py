@@ -1,7 +1,5 @@
 """Adds to a decision what only a single system shows: passed checks, documents and notes on its evidence. The status stays."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.assessment import RuleEvaluation

@@ -1,7 +1,5 @@
 """Selects the past and coming ends of support from an assessment's lists, as fleets and the console count them."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer

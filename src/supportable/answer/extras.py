@@ -6,8 +6,6 @@ question, never a fact. Only a mention that would be a problem changes the statu
 A server outside the cluster, such as an Exchange 2013 server that is no member of the DAG, is named if its support has ended.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.answer.assessment import assess

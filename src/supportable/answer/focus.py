@@ -4,8 +4,6 @@ A focus is a verdict on some fields, topics (features that rules name) or rules 
 links, the focus on `cluster.links` is "supported", and lists the rules that read that field. The answer itself stays as it is.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from enum import StrEnum
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Compares a judgement with a required level of support, or with a group. Exit codes, JUnit and SARIF all follow this result."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import StrEnum
 

@@ -1,7 +1,5 @@
 """The four groups into which every output sorts systems, with their words and colours."""
 
-from __future__ import annotations
-
 from enum import StrEnum
 
 from supportable.facts.dates import days_between

@@ -1,7 +1,5 @@
 """Combines the decisions on the instances of one cluster, given by name."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from supportable.answer.combining import combine_systems, rank_decision

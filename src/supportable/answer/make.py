@@ -3,8 +3,6 @@
 `checking.check.check_reading` shows all steps in order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 
 from supportable.answer.answer import Answer

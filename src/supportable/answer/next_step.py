@@ -1,7 +1,5 @@
 """The records that say what to do about an end of support."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 

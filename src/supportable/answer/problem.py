@@ -67,21 +67,21 @@ class Problem(NamedTuple):
     waits_for: int = 0
     """How many of the following problems must be fixed first. This one is listed above them only because it is worse."""
 
-    def with_fix(self, fix: Fix) -> "Problem":
+    def with_fix(self, fix: Fix) -> Problem:
         return self._replace(fix=fix.describe(), remedy=None if fix.effects == NOT_STATED else fix)
 
-    def with_move(self, move: str) -> "Problem":
+    def with_move(self, move: str) -> Problem:
         """Return the problem with a more specific `move` at the start of its fix. The rest of the fix stays."""
         fix = self.remedy or Fix(self.fix or "")
         remarks = fix.text.removeprefix(self.move).strip()
         return self.with_fix(fix._replace(text=f"{move} {remarks}".strip()))._replace(move=move)
 
-    def with_second_route(self, route: str) -> "Problem":
+    def with_second_route(self, route: str) -> Problem:
         """End the fix with another route than the recommended one, or with none."""
         recommended = (self.fix or "").removesuffix(self.second_route).rstrip()
         return self._replace(fix=f"{recommended} {route}".strip() or self.fix, second_route=route)
 
-    def is_earlier_phase_of(self, other: "Problem") -> bool:
+    def is_earlier_phase_of(self, other: Problem) -> bool:
         """Return whether it is an end of support, and the other is the final end of the same release."""
         if not self.last_day or not self.move or self.part_of or other.status != NOT_SUPPORTED or other.unless:
             return False

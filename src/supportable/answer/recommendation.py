@@ -27,7 +27,7 @@ def choose_targets(steps: Sequence[NextStep], until: str) -> list[Target]:
     for step, longest in zip(steps, longest_lasting, strict=True):
         easiest = step.targets[0]
         chosen.append(easiest if easiest.lasts(until) else longest)
-    if any(map(_needs_new_cluster, steps, chosen)):
+    if any(map(_needs_new_cluster, steps, chosen, strict=False)):
         # Nothing is saved by a target that is easier to reach in place.
         return longest_lasting
     return chosen

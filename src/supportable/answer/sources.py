@@ -1,7 +1,5 @@
 """Finds the documents behind an answer, for the reports that list their sources."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

@@ -62,7 +62,7 @@ class Proposal(NamedTuple):
         """The values that state the new releases."""
         return facts_of(self.moves)
 
-    def with_companion(self, move: ReleaseMove) -> "Proposal":
+    def with_companion(self, move: ReleaseMove) -> Proposal:
         return Proposal(self.main, (*self.companions, move))
 
 

@@ -5,8 +5,6 @@ they are offered for confirmation, and never used as facts. Both are kept in `Ev
 another application than the system's becomes a mentioned program.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -7,8 +7,6 @@ A *pack* holds one vendor's (*issuer's*) rules, each a *clause* with an id. The 
 a reply shows around its decision, such as the *passages*: the quoted rules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from supportable.answer.decision import Decision

@@ -8,8 +8,6 @@ such as the *passages*: the quoted rules. *Rows* are the table of the system's p
 A *topic* is something that a system uses, such as BitLocker.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import chain
 

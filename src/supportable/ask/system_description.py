@@ -3,8 +3,6 @@
 So "RHEL 9.6 pacemaker cluster with DRBD" can be given in place of files. It becomes a deployment called `rhel-9-drbd`.
 """
 
-from __future__ import annotations
-
 from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.errors import UsageError
 from supportable.evidence.names import name_of

@@ -6,8 +6,6 @@ link that was used, such as `{"view": "plan"}`. The reply is HTML to show, or a 
 All that the user has answered so far comes back in the inputs. `subject` decides what the box holds, and `views` fills each tab.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 from collections.abc import Callable, Mapping

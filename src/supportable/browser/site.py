@@ -1,7 +1,5 @@
 """The page's files other than its engine: the page with its example answers, its scripts, the collectors and the policy pages."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Mapping
 from pathlib import Path

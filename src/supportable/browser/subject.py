@@ -12,8 +12,6 @@ Then the page opens at that tab.
 3. One line is a question. Only if that gets no full answer is it tried as evidence.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from typing import NamedTuple

@@ -9,8 +9,6 @@
 The functions named `..._report` make the files that the user can save.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from enum import StrEnum

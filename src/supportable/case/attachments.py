@@ -4,8 +4,6 @@ An event lists its attachments as pairs of a name and a SHA-256 digest, and the 
 file are redacted before it is stored. A screenshot cannot be redacted, so the user gets a warning instead.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from hashlib import sha256
 from pathlib import Path

@@ -6,8 +6,6 @@ It also stores the system's facts (the deployment) and copies of the vendor's ru
 author and attachments, and `contents` has the bytes that it refers to, by their SHA-256 digest.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from hashlib import sha256

@@ -6,8 +6,6 @@ A record is an entry that is no action, such as a finding, a deadline or a note.
 {'text': '', 'effort': 'restart the node', 'outcome': 'pending'}
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime

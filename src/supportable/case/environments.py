@@ -6,8 +6,6 @@ level is `full` (apart from an end of support that the system with the issue sha
 A component is a third party's product that may cause the issue.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from hashlib import sha256
 from itertools import product

@@ -7,8 +7,6 @@ The note "Eva Berg called" becomes "[removed]", and an event of the kind `ERASUR
   The erasure event repeats its non-personal fields under `restated`, and they are put back when the log is read.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any
 

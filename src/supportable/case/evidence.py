@@ -5,8 +5,6 @@ result under the policy that the case stored when it was opened, and records it 
 the duties (the policy's rules on what each party must or may do) that started or stopped being in effect.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from hashlib import sha256
 from pathlib import Path

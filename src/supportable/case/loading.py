@@ -5,8 +5,6 @@ snapshot under that stored policy, not today's. This gives the verdict (the poli
 each party must or may do) for each component: a third party's product that may cause the issue.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from itertools import accumulate
 from pathlib import Path

@@ -3,8 +3,6 @@
 Pasted into a shell, such a command must act on the case that printed it, in the same store.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.files.installation import shell_word

@@ -5,8 +5,6 @@ commands that try to provoke the issue. A trial is one such try. Each environmen
 decides that the issue was reproduced or not. Finished trials are kept in a folder, so an interrupted run goes on where it stopped.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 from typing import NamedTuple

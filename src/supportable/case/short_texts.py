@@ -1,7 +1,5 @@
 """Shortens free text to one line with a limited number of characters or words."""
 
-from __future__ import annotations
-
 from supportable.formatting.words import printable
 
 ELLIPSIS = "…"

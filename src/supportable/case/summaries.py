@@ -4,8 +4,6 @@
 entry, so that of an inactive case may come from an earlier version of this program. The functions here bring it up to date.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any

@@ -8,8 +8,6 @@ may cause the issue. A duty is a rule (clause) of the vendor's policy on what a 
 Control characters in evidence and typed text are escaped, by `printable`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 

@@ -3,8 +3,6 @@
 After the change "RHEL 9", nodes that had RHEL 8.10 have no known minor release: they are not on RHEL 9.10.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes, list_undescribed_nodes

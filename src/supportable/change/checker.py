@@ -1,7 +1,5 @@
 """Checks the states of one system: before a change, while it is made, and after it."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from supportable.answer.assessment import RuleEvaluation, assessment_of

@@ -1,7 +1,5 @@
 """Asks the planner what else must change with a change that causes problems."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.change.parts import Change

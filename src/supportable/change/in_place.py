@@ -5,8 +5,6 @@ limit "only on a new cluster". The *way*, or upgrade path, is what the packs' pr
 prerequisites.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.focus import FAILED, PASSED, UNDECIDED

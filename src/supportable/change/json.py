@@ -1,7 +1,5 @@
 """Renders a comparison as JSON: the output of `check` for the changed system, with the key `change` (`report/schema.json`)."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -4,8 +4,6 @@ From RHEL 9.6 to 9.8, a Pacemaker cluster is checked with its first node on 9.8 
 Where no rule speaks about such a mixture, the vendor's procedure for the upgrade decides.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes

@@ -1,7 +1,5 @@
 """The data classes of a change and of its comparison."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple

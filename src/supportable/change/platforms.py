@@ -1,7 +1,5 @@
 """Finds what works only on the old platform, such as a fence agent or a kind of shared disk, and what can take its place."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.problems.comparing import subtract_problems

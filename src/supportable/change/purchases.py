@@ -4,8 +4,6 @@ An *offer* is extended support that *lifts* an end of support if it is bought. "
 For a bare "ELS" or "buy ESU", the vendors' rules tell which of the system's products need it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

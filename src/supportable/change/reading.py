@@ -4,8 +4,6 @@ A change is a name ("RHEL 9.8"), a purchase ("buy ESU") or `KEY=VALUE`, and may 
 `present` values of the system's first node: a bare "CU15" is an update of the release that is installed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence, Set
 

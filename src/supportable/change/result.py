@@ -3,8 +3,6 @@
 The *result* is the changed system, whatever the way there. The *effect* also counts the way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.problem import Problem

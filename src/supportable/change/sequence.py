@@ -1,7 +1,5 @@
 """Reads and makes several changes, one after the other."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

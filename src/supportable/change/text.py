@@ -1,7 +1,5 @@
 """Renders a comparison as one screen of text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.answer import Answer

@@ -3,8 +3,6 @@
 So "RHEL 9.8" is two upgrades of the operating system if one node has RHEL 8.10 and another 9.6.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.life_cycle.general_fixes import oldest_first

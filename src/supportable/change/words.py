@@ -4,8 +4,6 @@ They tell the *result*, the changed system, apart from the *way* there. For a Pa
 headline is "Supported until 31 May 2032, but only on a new cluster". The *effect* (better, the same, worse or unknown) counts both.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.output.entries import describe_validity

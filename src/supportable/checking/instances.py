@@ -1,7 +1,5 @@
 """Checks a cluster with several instances, such as two releases of one database. Each is decided alone, and the worst leads."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.assessment import assessment_of

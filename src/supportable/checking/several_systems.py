@@ -3,8 +3,6 @@
 Splitting the files may be a mistake, so they are also checked together. That result is shown only if it has a further problem.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 from supportable.answer.answer import Answer

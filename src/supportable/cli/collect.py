@@ -7,8 +7,6 @@ an archive named `supportable-HOST-TIME.tar.gz`, which `supportable check` reads
 Exit codes: 0 everything on this machine was collected, 10 some items could not be, 3 no cluster service was found.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import math

@@ -6,8 +6,6 @@ A command's module is imported only when it is used, so that the program starts 
 Only the interfaces (`cli`, `serve`, `mcp`) print, read the clock or read the environment.
 """
 
-from __future__ import annotations
-
 import argparse
 import gc
 import os

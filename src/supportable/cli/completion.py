@@ -3,8 +3,6 @@
 `complete` prints one candidate per line, with a tab and its description. If it prints nothing, the shell completes file names.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 from collections.abc import Iterator, Sequence

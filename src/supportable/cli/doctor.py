@@ -1,7 +1,5 @@
 """`supportable doctor`: the installed libraries, policy packs and readers of files, and how to install what is missing."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from pathlib import Path

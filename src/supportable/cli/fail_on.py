@@ -4,8 +4,6 @@ Each system's answer falls into a *group* by urgency: `act-now`, `ends-soon`, `u
 is 10 if a system is in one of the first two groups. `fleet diff` counts only the systems that are new or worse.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 If `check broken.yaml -o report.xml` left the file as it was, CI would take the report of an earlier run for the result.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence
 from pathlib import Path

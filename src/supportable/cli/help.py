@@ -3,8 +3,6 @@
 The manual page is generated from the table of commands, so it lists all of them.
 """
 
-from __future__ import annotations
-
 import argparse
 
 from supportable.cli.command_table import CommandTable

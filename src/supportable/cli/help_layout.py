@@ -1,7 +1,5 @@
 """What `--help` shows first, in the order of the work, and what it lists under "Advanced"."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 ADVANCED = "Advanced"

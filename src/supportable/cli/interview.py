@@ -5,8 +5,6 @@
 file is edited in place. Questions answered with "don't know" are asked again in the next session.
 """
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Callable, Mapping

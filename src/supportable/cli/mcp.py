@@ -1,7 +1,5 @@
 """`supportable mcp`: serve the tools for an assistant. The SDK is an extra, and only this command imports it."""
 
-from __future__ import annotations
-
 import argparse
 import gc
 import sys

@@ -4,8 +4,6 @@ One function serves all commands, so it looks up options by name, and treats tho
 about a system, a *pack* is a folder of a vendor's rules, and an *inventory* is a table of many systems.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

@@ -6,8 +6,6 @@ then they are ignored and rebuilt in the user's cache.
 Entries are keyed by the contents of packs and code, and are never committed.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import subprocess

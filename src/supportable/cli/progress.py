@@ -1,7 +1,5 @@
 """A progress line on standard error. It appears after one second, is redrawn in place, and is erased before any other output."""
 
-from __future__ import annotations
-
 import sys
 import threading
 import time

@@ -80,7 +80,7 @@ def systems_in(path: str) -> dict[str, list[str]]:
             reader_outputs += result.records
             if result.reason and not result.records:
                 unread.append(file.as_posix())
-    except (OSError, SupportableError):
+    except OSError, SupportableError:
         # Checking the path reports what is wrong with it.
         return {path: [path]}
     systems = files_by_system(EvidenceRecords(reader_outputs))

@@ -5,8 +5,6 @@ those that a *lab file* describes, and `status` and `attribute` evaluate the tri
 The exit code is 11 while the result is undecided. Progress goes to standard error, and only on a terminal.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Mapping
 from pathlib import Path

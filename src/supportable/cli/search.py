@@ -1,7 +1,5 @@
 """`supportable search`: lists the vendors' rules that are closest to some words, such as "DAG witness on a NAS". It judges no system."""
 
-from __future__ import annotations
-
 import argparse
 import os
 

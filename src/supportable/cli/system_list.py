@@ -5,8 +5,6 @@ A path may hold several systems, as a folder with the files of two clusters does
 `Judgement` the result of applying the vendors' rules to them.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Collection, Sequence
 from pathlib import Path

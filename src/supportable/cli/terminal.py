@@ -254,7 +254,7 @@ def width() -> int:
         if not columns and settings().width:
             return settings().width
         columns = columns or os.get_terminal_size(sys.stdout.fileno()).columns
-    except (ValueError, OSError):
+    except ValueError, OSError:
         columns = 80
     return max(40, min(columns, 100))
 

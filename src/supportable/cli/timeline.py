@@ -3,8 +3,6 @@
 The system is given as files or in words. The exit code is 3 if no vendor's document covers it, and otherwise 0.
 """
 
-from __future__ import annotations
-
 import argparse
 
 from supportable.cli.given_system import SYSTEM_HELP, read_requested_plan, read_system

@@ -3,8 +3,6 @@
 The letter goes to standard output or a file. If other rules also keep the system from being supported, standard error names them.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from pathlib import Path

@@ -4,8 +4,6 @@ A *waiver* is a vendor's written exception to a rule, and a *deployment* is the 
 covers the deployments in its folder and below: `prod/waivers.yaml` covers `prod/sql/cluster.yaml`, but not `test/cluster.yaml`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 Exits with 3 if no document covers the system, and otherwise with 0.
 """
 
-from __future__ import annotations
-
 import argparse
 
 from supportable.cli.given_system import spell_arguments

@@ -1,7 +1,5 @@
 """Expands `*` and `?` in lists of paths on Windows, whose shells leave that to each program."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterable
 from glob import glob

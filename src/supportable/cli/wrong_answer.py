@@ -4,8 +4,6 @@ The report is a deployment file (the YAML description of a system), so `check FI
 The answer mentions machine names, so it is recomputed from the anonymised facts instead of being filtered.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from importlib.metadata import version
 

@@ -4,8 +4,6 @@ Each field has a *hint*: a text that tells the user how to find its value, often
 reader of those commands, and `field_hint` finds the field for a command whose output no reader recognised.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

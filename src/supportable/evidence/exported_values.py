@@ -4,8 +4,6 @@ Reading the dictionary again must give the same answer. So what the input left o
 were not recognised or have several meanings (*doubts*), damaged archives, and fields on which sources disagree.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from supportable.evidence.names.written import absent_text

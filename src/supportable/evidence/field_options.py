@@ -1,7 +1,5 @@
 """Resolves the field that an option names. Every option takes the keys of a deployment file."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.errors import UsageError, nearest

@@ -4,8 +4,6 @@ r"""Turns the bytes of an evidence file into the text that all readers get.
 Evidence(name='a.txt', text='Site: Köln\n')
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.pasted.unwrapping import unwrap_text

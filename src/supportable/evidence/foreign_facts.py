@@ -5,8 +5,6 @@ has loaded (`PROCESS`). A fact is *foreign* if its field or value comes from a p
 Foreign facts are removed, and listed as words that were not recognised.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import partial
 

@@ -5,8 +5,6 @@ systems of db1 and of db2 give one deployment with both nodes, and two parts tha
 one is newer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.concluding.comparisons import compare_servers

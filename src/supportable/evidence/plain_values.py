@@ -5,8 +5,6 @@ such as "this field has this value". So common names are accepted as well as ide
 `cluster.fencing_enabled`. `None` means unknown, and the string `none` means known to be absent, or no.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import date
 

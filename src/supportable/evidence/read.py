@@ -19,7 +19,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from pathlib import Path, PurePath
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.evidence.concluding.combining import CombinedEvidence, combine_findings, has_output, list_written
 from supportable.evidence.names.own_names import with_other_names
@@ -40,8 +40,6 @@ from supportable.files.arguments import Paths, as_files, as_integer, as_optional
 if TYPE_CHECKING:
     from supportable.evidence.archives.members import ListedFile
     from supportable.evidence.archives.survey import ArchiveSurvey
-
-_Name = TypeVar("_Name", bound=str | PurePath)
 
 
 class Reading(NamedTuple):
@@ -90,8 +88,8 @@ def read_for_gate(paths: Sequence[str]) -> Reading:
     return _build_reading(_read_paths(path_list), _name_of(path_list), for_gate=True)
 
 
-def read_files(
-    files: Mapping[_Name, bytes | str] | Iterable[tuple[_Name, bytes | str]], *, name: str = "", bytes_max: int | None = None
+def read_files[Name: str | PurePath](
+    files: Mapping[Name, bytes | str] | Iterable[tuple[Name, bytes | str]], *, name: str = "", bytes_max: int | None = None
 ) -> Reading:
     """Like `read_evidence`, but for in-memory files given as names and contents.
 

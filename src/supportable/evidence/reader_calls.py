@@ -8,8 +8,6 @@ A reader knows one format, and yields small *records*, most of which say "this f
 ('nodes.os.release', 'sles-15', None)
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.errors import EvidenceError, WrittenEvidenceError
@@ -76,7 +74,7 @@ def run_reader(reader: Reader, evidence: Evidence, lines_before: int = 0) -> tup
     except EvidenceError as error:
         where = f"line {error.place.line + lines_before}: " if error.place and error.place.line else ""
         return records, where + error.message
-    except (MemoryError, RecursionError):
+    except MemoryError, RecursionError:
         return records, "it is too large or nested too deeply"
     except Exception as error:  # a failure in one file must not stop the others
         return records, f"its reader failed ({type(error).__name__}); please report this as a bug"

@@ -9,11 +9,9 @@ A *record* is one small result from a reader, with the file and line that it is 
 - `UnclearInput`: the input speaks of a field, but leaves its value open.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property
-from typing import Any, TypeVar, overload
+from typing import Any, overload
 
 from supportable.evidence.readers.reader import ConditionalObservation, ReaderOutput
 from supportable.facts.attribution import attribute_to_nodes
@@ -21,10 +19,6 @@ from supportable.facts.fact import THIS_MACHINE, Absence, NameList, NodeReport, 
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
-
-_Kind = TypeVar("_Kind", bound=ReaderOutput)
-_Other = TypeVar("_Other", bound=ReaderOutput)
-_AboutField = TypeVar("_AboutField", Observation, ConditionalObservation, UnclearInput, ParsedPhrase)
 
 
 class EvidenceRecords:
@@ -48,9 +42,9 @@ class EvidenceRecords:
     # What was found.
 
     @overload
-    def of(self, kind: type[_Kind], /) -> Sequence[_Kind]: ...
+    def of[Kind: ReaderOutput](self, kind: type[Kind], /) -> Sequence[Kind]: ...
     @overload
-    def of(self, kind: type[_Kind], other: type[_Other], /) -> Sequence[_Kind | _Other]: ...
+    def of[Kind: ReaderOutput, Other: ReaderOutput](self, kind: type[Kind], other: type[Other], /) -> Sequence[Kind | Other]: ...
     @overload
     def of(self, *kinds: type[ReaderOutput]) -> Sequence[ReaderOutput]: ...
     def of(self, *kinds: type[Any]) -> Sequence[Any]:
@@ -62,7 +56,9 @@ class EvidenceRecords:
     def has(self, *kinds: type[ReaderOutput]) -> bool:
         return any(kind in self._by_kind for kind in kinds)
 
-    def about(self, field: str, kind: type[_AboutField]) -> list[_AboutField]:
+    def about[AboutField: (Observation, ConditionalObservation, UnclearInput, ParsedPhrase)](
+        self, field: str, kind: type[AboutField]
+    ) -> list[AboutField]:
         """Return the records of one kind about one field."""
         return [entry for entry in self.of(kind) if entry.field == field]
 

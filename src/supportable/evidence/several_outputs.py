@@ -4,8 +4,6 @@
 For `cat /etc/os-release` followed by `ls`, that is the operating system, with a reason such as "1 other line not read, after `ls`".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain

@@ -4,8 +4,6 @@
 <Reading 'web' read=0 unread=0>
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.errors import UsageError

@@ -7,8 +7,6 @@ The output goes to the readers of files, and the sentences to the reader of ques
 3. Otherwise it is output, and `_is_typed` picks the person's lines from it.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -6,8 +6,6 @@
 - the unnamed machine that a line such as `OS: RHEL 9` stood for, once a real node shows its operating system.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment, Item
 from supportable.facts.fact import SourceKind

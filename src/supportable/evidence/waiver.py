@@ -59,5 +59,5 @@ def parse_ending(text: str) -> Ending:
         if expiry.tzinfo is None:
             raise ValueError
         return Ending(last_day.isoformat(), expiry.astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ"))
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise ValueError(f"`{text}` is not a date or time with a time zone") from None

@@ -1,7 +1,5 @@
 """Prevents a node from being counted twice when one source lists IP addresses and another lists names."""
 
-from __future__ import annotations
-
 from supportable.facts.fact import NameList, Observation
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key

@@ -5,23 +5,20 @@ assigned to the only machine named nearest to it, by a file or by a folder with 
 machines are equally near, its observations are reported as unattributed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
-from typing import TypeVar, cast
+from typing import cast
 
 from supportable.facts.fact import THIS_MACHINE, NameList, NodeReport, Observation, UnclearInput
 from supportable.facts.field_names import FROM_ANY_MEMBER
 from supportable.facts.item_names import UNNAMED_MACHINE, item_key
 
-_Entry = TypeVar("_Entry", bound=Observation | UnclearInput)
 _Machines = dict[str, str]
 """The names of machines, by `item_key`."""
 
 
-def attribute_to_nodes(
-    observations: list[_Entry], name_lists: list[NameList], collected: Sequence[NodeReport]
-) -> tuple[list[_Entry], list[_Entry]]:
+def attribute_to_nodes[Entry: Observation | UnclearInput](
+    observations: list[Entry], name_lists: list[NameList], collected: Sequence[NodeReport]
+) -> tuple[list[Entry], list[Entry]]:
     """Assign `THIS_MACHINE` observations to a node; return the assigned observations, in order, and the remaining ones.
 
     The node is the one that collected the folder, or else the only one named nearest to the file, or else the only one listed. A folder
@@ -46,7 +43,7 @@ def attribute_to_nodes(
             unassigned.append(observation)
         else:
             machine = next(iter(candidates.values()), UNNAMED_MACHINE)
-            assigned.append(cast("_Entry", observation._replace(item=machine)))
+            assigned.append(cast("Entry", observation._replace(item=machine)))
     return assigned, unassigned
 
 
@@ -58,7 +55,9 @@ def _look_up_nearest(file: str, machines_by_path: Mapping[str, _Machines]) -> _M
     return {}
 
 
-def _find_machines_near(observations: Sequence[_Entry], members: Mapping[str, str]) -> dict[str, _Machines]:
+def _find_machines_near[Entry: Observation | UnclearInput](
+    observations: Sequence[Entry], members: Mapping[str, str]
+) -> dict[str, _Machines]:
     """Return the machines that each file and folder may be from, by key."""
     in_file: dict[str, _Machines] = {}
     for observation in observations:
@@ -82,13 +81,13 @@ def _find_machines_near(observations: Sequence[_Entry], members: Mapping[str, st
     return mentioned | identified
 
 
-def with_node_name(entry: _Entry, bundle: NodeReport) -> _Entry:
+def with_node_name[Entry: Observation | UnclearInput](entry: Entry, bundle: NodeReport) -> Entry:
     """Replace a bundle's host name with its node name in an observation, so that the machine is not counted twice."""
     if not entry.item or not entry.field.startswith("nodes"):
         return entry
     is_host = item_key("nodes", entry.item) == item_key("nodes", bundle.host)
     if is_host and bundle.folder in list_path_and_parents(entry.source.file):
-        return cast("_Entry", entry._replace(item=bundle.machine))
+        return cast("Entry", entry._replace(item=bundle.machine))
     return entry
 
 

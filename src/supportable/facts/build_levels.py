@@ -1,7 +1,5 @@
 """Finds the release and service pack that a version number of an application belongs to."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.facts.builds import SERVICE_PACK, VERSION

@@ -10,11 +10,9 @@ from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import lru_cache, partial, wraps
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from supportable.facts.field_types import LISTING_NAMES, Field, ListingKind
-
-_Result = TypeVar("_Result")
 
 
 class Family(NamedTuple):
@@ -71,7 +69,7 @@ class Catalogue:
         """The new names of the built-in fields that were renamed because a user's pack defines the same name differently."""
         self.caches: dict[object, Callable[..., Any]] = {}
 
-    def copy(self) -> "Catalogue":
+    def copy(self) -> Catalogue:
         """Return a copy with empty caches, which may be changed until it is put to use."""
         copied = Catalogue(dict(self.fields), dict(self.topics), dict(self.listings), self.added)
         copied.displaced = self.displaced
@@ -97,7 +95,7 @@ class Scope:
         finally:
             _ACTIVE.reset(token)
 
-    def run(self, function: Callable[..., _Result], /, *arguments: object, **keywords: object) -> _Result:
+    def run[Result](self, function: Callable[..., Result], /, *arguments: object, **keywords: object) -> Result:
         token = _ACTIVE.set(self)
         try:
             return function(*arguments, **keywords)
@@ -110,13 +108,13 @@ _ACTIVE = ContextVar("scope", default=PROCESS)
 active_scope = _ACTIVE.get
 
 
-def per_catalogue(make: Callable[..., _Result], *, maxsize: int | None = None) -> Callable[..., _Result]:
+def per_catalogue[Result](make: Callable[..., Result], *, maxsize: int | None = None) -> Callable[..., Result]:
     """Cache a function's results for each catalogue."""
 
     @wraps(make, updated=())
-    def cached(*arguments: object, **keywords: object) -> _Result:
+    def cached(*arguments: object, **keywords: object) -> Result:
         catalogue = active_scope().catalogue
-        cache: Callable[..., _Result] | None = catalogue.caches.get(make)
+        cache: Callable[..., Result] | None = catalogue.caches.get(make)
         if cache is None:
             # It runs in a new scope, because another thread may add to the active one meanwhile.
             cache = lru_cache(maxsize)(partial(Scope(catalogue).run, make))

@@ -7,15 +7,12 @@ Server another. If the field is ordered, each family is sorted oldest first, and
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from pickle import loads
-from typing import TypeVar
 
 from supportable.facts.catalogue import SHIPPED, Catalogue, Family, Vocabulary
 from supportable.facts.field_types import Field
 from supportable.facts.fields import TOPIC_PREFIX
 from supportable.facts.renaming import rename_fields
 from supportable.facts.shared_names import can_join, displace_fields, is_built_in
-
-_Item = TypeVar("_Item")
 
 
 def extend_catalogue(catalogue: Catalogue, vocabularies: Sequence[Vocabulary]) -> None:
@@ -89,7 +86,7 @@ def _join(users_field: Field, built_in: Field) -> Field:
     return joined
 
 
-def _unite(first: Iterable[_Item], second: Iterable[_Item]) -> tuple[_Item, ...]:
+def _unite[Item](first: Iterable[Item], second: Iterable[Item]) -> tuple[Item, ...]:
     return tuple(dict.fromkeys((*first, *second)))
 
 

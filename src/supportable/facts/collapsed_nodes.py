@@ -1,14 +1,9 @@
 """A list of nodes that holds one node of each kind, but keeps the full count, so that limits on the number of nodes still work."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
-from typing import TypeVar
-
-Node = TypeVar("Node")
 
 
-class CollapsedNodes(tuple[Node, ...]):
+class CollapsedNodes[Node](tuple[Node, ...]):
     """A tuple of representative nodes whose `len` is the number of nodes they represent."""
 
     size: int
@@ -25,6 +20,6 @@ class CollapsedNodes(tuple[Node, ...]):
         return self.size > 0
 
 
-def keeping_count(items: tuple[Node, ...], changed: Iterable[Node]) -> tuple[Node, ...]:
+def keeping_count[Node](items: tuple[Node, ...], changed: Iterable[Node]) -> tuple[Node, ...]:
     """Return the changed nodes with the same node count as the given ones."""
     return CollapsedNodes(changed, items.size) if isinstance(items, CollapsedNodes) else tuple(changed)

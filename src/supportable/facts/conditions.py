@@ -70,21 +70,21 @@ class Present(NamedTuple):
 class All(NamedTuple):
     """Every part holds."""
 
-    parts: tuple["Condition", ...]
+    parts: tuple[Condition, ...]
 
 
 @equal_by_type
 class Any(NamedTuple):
     """At least one part holds."""
 
-    parts: tuple["Condition", ...]
+    parts: tuple[Condition, ...]
 
 
 @equal_by_type
 class Not(NamedTuple):
     """The part does not hold."""
 
-    part: "Condition"
+    part: Condition
 
 
 @equal_by_type
@@ -92,7 +92,7 @@ class Every(NamedTuple):
     """The part holds for every item. `if_empty` is the result for a complete, empty listing."""
 
     listing: str
-    part: "Condition"
+    part: Condition
     if_empty: Truth = Truth.UNKNOWN
 
 
@@ -101,7 +101,7 @@ class Some(NamedTuple):
     """The part holds for at least one item."""
 
     listing: str
-    part: "Condition"
+    part: Condition
 
 
 @equal_by_type
@@ -175,7 +175,7 @@ class Matrix(NamedTuple):
         """Whether the table's contents depend on the date."""
         return any(row.dates != UNDATED for row in self.rows)
 
-    def on(self, as_of: str, known: str) -> "Matrix":
+    def on(self, as_of: str, known: str) -> Matrix:
         """Return the table in effect on `as_of`, using what was published by `known`.
 
         Rows that are unpublished or not yet in effect are omitted. An expired listing becomes an exclusion, unless rows lapse. An expired
@@ -199,7 +199,7 @@ class Matrix(NamedTuple):
                 (ended if self.lapses else rows).append(Row(row.id, row.cells, False, row.dates, True, planned_end=row.planned_end))
         return self._replace(rows=tuple(rows), ended=tuple(ended), upcoming=tuple(upcoming))
 
-    def later_on(self, day: str) -> "Matrix":
+    def later_on(self, day: str) -> Matrix:
         """Return a table that was selected for one date as it will be on a later day, if nothing more is published."""
         rows = (row._replace(dates=ValidityPeriod(row.dates.since, row.dates.until)) for row in (*self.rows, *self.upcoming))
         return self._replace(rows=tuple(rows)).on(day, day)

@@ -3,8 +3,6 @@
 A contract without an end date is active. Expired contracts are moved to `Listing.ended` so that reports can mention them.
 """
 
-from __future__ import annotations
-
 from supportable.facts.dates import NO_DATE, next_date
 from supportable.facts.deployment import Deployment, Item
 

@@ -54,15 +54,15 @@ class Item(NamedTuple):
         """Whether it has a name of its own, and no placeholder."""
         return not is_placeholder_name(self.name)
 
-    def with_facts(self, facts: Mapping[str, Fact]) -> "Item":
+    def with_facts(self, facts: Mapping[str, Fact]) -> Item:
         return Item(self.name, {**self.facts, **facts}, _values_with(self.values, facts))
 
-    def without(self, fields: Collection[str]) -> "Item":
+    def without(self, fields: Collection[str]) -> Item:
         """Return the item with nothing known of these fields."""
         facts = {field: fact for field, fact in self.facts.items() if field not in fields}
         return Item(self.name, facts, {field: value for field, value in self.values.items() if field not in fields})
 
-    def filter_facts(self, is_kept: Callable[[str, Fact], bool]) -> "Item":
+    def filter_facts(self, is_kept: Callable[[str, Fact], bool]) -> Item:
         return item_of(self.name, {field: fact for field, fact in self.facts.items() if is_kept(field, fact)})
 
 
@@ -174,7 +174,7 @@ class Deployment(NamedTuple):
                 groups.setdefault(release.value, []).append(node)
         return groups
 
-    def with_facts(self, facts: Mapping[str, Fact], *, on: Collection[str] | None = None) -> "Deployment":
+    def with_facts(self, facts: Mapping[str, Fact], *, on: Collection[str] | None = None) -> Deployment:
         """Return the deployment with these facts added or replaced.
 
         A field of a listing is set on all its items, or on those named in `on`. The application's release, updates and purchase
@@ -194,7 +194,7 @@ class Deployment(NamedTuple):
                 changed = changed.map_items(listing, partial(Item.with_facts, facts=new), on=on)
         return changed
 
-    def without(self, fields: Collection[str], *, on: Collection[str] | None = None) -> "Deployment":
+    def without(self, fields: Collection[str], *, on: Collection[str] | None = None) -> Deployment:
         """Return the deployment with nothing known of these fields. `on` and the application's release are as for `with_facts`."""
         removed = {*fields, *(node_field for field, node_field in _SET_ON_NODES.items() if field in fields)}
         changed = self.with_own_facts({field: fact for field, fact in self.facts.items() if field not in removed})
@@ -202,45 +202,45 @@ class Deployment(NamedTuple):
             changed = changed.map_items(listing, partial(Item.without, fields=removed), on=on)
         return changed
 
-    def filter_facts(self, is_kept: Callable[[str, Fact], bool]) -> "Deployment":
+    def filter_facts(self, is_kept: Callable[[str, Fact], bool]) -> Deployment:
         """Return the deployment with only those of its own and its nodes' facts that pass a test."""
         kept = {field: fact for field, fact in self.facts.items() if is_kept(field, fact)}
         return self.with_own_facts(kept).map_nodes(lambda node: node.filter_facts(is_kept))
 
-    def with_name(self, name: str) -> "Deployment":
+    def with_name(self, name: str) -> Deployment:
         """Return the deployment under another name. A question thereby becomes a system of its own."""
         return self._replace(name=name, from_question=False)
 
-    def with_phrases(self, words: Iterable[ParsedPhrase]) -> "Deployment":
+    def with_phrases(self, words: Iterable[ParsedPhrase]) -> Deployment:
         """Return the deployment with exactly these parsed phrases."""
         return self._replace(parsed_phrases=tuple(words))
 
-    def with_programs(self, programs: Iterable[Program]) -> "Deployment":
+    def with_programs(self, programs: Iterable[Program]) -> Deployment:
         return self._replace(programs=tuple(dict.fromkeys(programs)))
 
-    def with_accepted(self, names: Iterable[str]) -> "Deployment":
+    def with_accepted(self, names: Iterable[str]) -> Deployment:
         """Return the deployment with further names under `accept_unchecked`."""
         return self._replace(accepted=tuple(dict.fromkeys((*self.accepted, *names))))
 
-    def without_unknown_words(self, is_explained: Callable[[str], bool]) -> "Deployment":
+    def without_unknown_words(self, is_explained: Callable[[str], bool]) -> Deployment:
         """Return a copy without the unrecognised phrases that have no possible meaning and pass the test."""
         kept = (phrase for phrase in self.parsed_phrases if phrase.values or phrase.meaning or not is_explained(phrase.typed))
         return self.with_phrases(kept)
 
-    def with_unread_clauses(self, clauses: Iterable[str]) -> "Deployment":
+    def with_unread_clauses(self, clauses: Iterable[str]) -> Deployment:
         """Return the deployment with exactly these unread clauses."""
         return self._replace(unread_clauses=tuple(dict.fromkeys(clauses)))
 
-    def with_own_facts(self, facts: Mapping[str, Fact]) -> "Deployment":
+    def with_own_facts(self, facts: Mapping[str, Fact]) -> Deployment:
         """Return the deployment with exactly these deployment-level facts."""
         return self._replace(facts=dict(facts), values=values_of(facts))
 
-    def with_node_facts(self, facts_by_node: Iterable[Mapping[str, Fact]]) -> "Deployment":
+    def with_node_facts(self, facts_by_node: Iterable[Mapping[str, Fact]]) -> Deployment:
         """Return the deployment with exactly these facts on its nodes, in their order."""
         nodes = [item_of(node.name, facts) for node, facts in zip(self.nodes, facts_by_node, strict=True)]
         return self.with_nodes(keeping_count(self.nodes, nodes))
 
-    def with_nodes(self, nodes: Iterable[Item]) -> "Deployment":
+    def with_nodes(self, nodes: Iterable[Item]) -> Deployment:
         """Return the deployment with these nodes in place of its own. The list stays complete or partial."""
         # Equal nodes may be collapsed into a subclass of tuple that keeps their count, which `tuple()` would drop.
         items = nodes if isinstance(nodes, tuple) else tuple(nodes)
@@ -248,21 +248,21 @@ class Deployment(NamedTuple):
             return self
         return self.with_listing(NODES, self.node_list._replace(items=items))
 
-    def with_all_nodes(self, nodes: Iterable[Item]) -> "Deployment":
+    def with_all_nodes(self, nodes: Iterable[Item]) -> Deployment:
         """Return the deployment with these nodes as its complete list."""
         return self.with_listing(NODES, self.node_list._replace(complete=True, reason="")).with_nodes(nodes)
 
-    def without_listing(self, name: str) -> "Deployment":
+    def without_listing(self, name: str) -> Deployment:
         return self._replace(listings={other: listing for other, listing in self.listings.items() if other != name})
 
-    def with_listing(self, name: str, listing: Listing) -> "Deployment":
+    def with_listing(self, name: str, listing: Listing) -> Deployment:
         """Return the deployment with one listing added or replaced."""
         return self._replace(listings={**self.listings, name: listing})
 
-    def map_nodes(self, change: Callable[[Item], Item]) -> "Deployment":
+    def map_nodes(self, change: Callable[[Item], Item]) -> Deployment:
         return self.map_items(NODES, change)
 
-    def map_items(self, name: str, change: Callable[[Item], Item], *, on: Collection[str] | None = None) -> "Deployment":
+    def map_items(self, name: str, change: Callable[[Item], Item], *, on: Collection[str] | None = None) -> Deployment:
         """Return the deployment with a change made to each item of a listing, or to those named in `on`."""
         listing = self.listing(name)
         if not listing.items:

@@ -26,7 +26,7 @@ class KeyNotes(NamedTuple):
     unread: tuple[str, ...] = ()
     guesses: tuple[tuple[str, str], ...] = ()
 
-    def join(self, other: "KeyNotes") -> "KeyNotes":
+    def join(self, other: KeyNotes) -> KeyNotes:
         unread, guesses = dict.fromkeys(self.unread + other.unread), dict.fromkeys(self.guesses + other.guesses)
         return KeyNotes(tuple(unread), tuple(guesses))
 

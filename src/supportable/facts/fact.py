@@ -5,7 +5,7 @@ evidence, unreadable evidence, or conflicting sources). These three states are n
 """
 
 from enum import Enum
-from typing import NamedTuple, TypeGuard, TypeVar
+from typing import NamedTuple, TypeGuard
 
 
 class SourceKind(Enum):
@@ -327,10 +327,7 @@ class NodeReport(NamedTuple):
         return self.source.file.rpartition("/")[0]
 
 
-Kind = TypeVar("Kind", bound=type)
-
-
-def equal_by_type(kind: Kind) -> Kind:
+def equal_by_type[Kind: type](kind: Kind) -> Kind:
     """Make a named tuple compare equal only to instances of the same class, like a dataclass.
 
     Named tuples are used because defining a frozen dataclass adds 0.4 ms to every startup, ten times as much as a named tuple.

@@ -18,7 +18,7 @@ _POSITIONS: dict[str, tuple[object, dict[Value, tuple[int, int]]]] = {}
 """By the name of a field: its families when it was last asked, and the positions in those."""
 
 
-def _positions_in(field: "Field") -> dict[Value, tuple[int, int]]:
+def _positions_in(field: Field) -> dict[Value, tuple[int, int]]:
     """Return the number of each value's family, and its place there.
 
     `functools.cache` would hash all values of the field, which is as slow as searching them.

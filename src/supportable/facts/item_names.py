@@ -3,8 +3,6 @@
 A placeholder is recognised by its form, because it is saved in deployment files, fleets' tables and the server's database.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

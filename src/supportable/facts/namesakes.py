@@ -4,17 +4,13 @@ Two different full names in one list are two nodes. Elsewhere they are one, beca
 So the lists are looked at once, where names enter, and such names become a `FullName`, whose `item_key` keeps the domain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
-from typing import Any, TypeVar
+from typing import Any
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import THIS_MACHINE, NameList, Observation
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import FullName, host_key
-
-_Record = TypeVar("_Record")
 
 
 class Namesakes:
@@ -46,7 +42,7 @@ class Namesakes:
     def __bool__(self) -> bool:
         return bool(self._names)
 
-    def mark(self, record: _Record) -> _Record:
+    def mark[Record](self, record: Record) -> Record:
         """Return a name, or a record or tuple with names anywhere in it, with each of these as a `FullName`."""
         return self._mark(record) if self else record
 
@@ -65,7 +61,7 @@ class Namesakes:
         return name.casefold() in self._unclear_hosts
 
 
-def mark_namesake_entries(entries: Sequence[_Record]) -> Sequence[_Record]:
+def mark_namesake_entries[Record](entries: Sequence[Record]) -> Sequence[Record]:
     """Return the readers' entries with namesakes marked. An entry with their shared short name becomes one of an unnamed machine."""
     namesakes = Namesakes(_list_names(entries))
     if not namesakes:

@@ -4,8 +4,6 @@ Nodes have fields of their own for it, because they differ during an upgrade. A 
 cluster has the value on which all nodes agree. `Deployment.with_facts` keeps the other direction: setting the cluster's sets the nodes'.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.facts.builds import DIRECTORY_BUILD, ROLLUP

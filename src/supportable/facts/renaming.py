@@ -7,14 +7,12 @@
 import re
 from collections.abc import Mapping
 from pickle import dumps, loads
-from typing import Any, TypeVar
-
-_Value = TypeVar("_Value")
+from typing import Any
 
 _DOTTED_NAME = re.compile(r"[\w-]+(?:\.[\w-]+)+")
 
 
-def rename_fields(value: _Value, new_names: Mapping[str, str]) -> _Value:
+def rename_fields[Value](value: Value, new_names: Mapping[str, str]) -> Value:
     """Return a copy of nested records, collections and pickled tables, with `new_names` in place of the old ones."""
 
     def rename(part: Any) -> Any:
@@ -30,5 +28,5 @@ def rename_fields(value: _Value, new_names: Mapping[str, str]) -> _Value:
             return type(part)(map(rename, part))
         return part
 
-    renamed: _Value = rename(value) if new_names else value
+    renamed: Value = rename(value) if new_names else value
     return renamed

@@ -5,8 +5,6 @@ SQL Server 2019 and a new report of db2 shows 2022, db1 still runs 2019. So befo
 the cluster's fields to those of the nodes (`nodes.workload_release`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.facts.builds import DIRECTORY_BUILD

@@ -10,8 +10,6 @@ details away:
 ({'workload.product': 'postgresql'}, True)
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ to know nothing about nodes. Its sources record that, and it is renewed whenever
 Where the nodes are not known to differ, it stays `in-progress`, which names no layer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.facts import field_names

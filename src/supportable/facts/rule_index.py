@@ -7,23 +7,21 @@ if the mask has all its bits. The same values and masks recur, so both steps are
 from bisect import bisect_right
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import lru_cache
-from typing import Generic, TypeVar
 
 from supportable.facts.conditions import Condition
 from supportable.facts.fact import ABSENT, Absence, Fact, Known, Unknown, Value
 from supportable.facts.scopes import fits
 
-_Rule = TypeVar("_Rule")
 _FieldCondition = tuple[str, Condition]
 
 
-class RuleIndex(Generic[_Rule]):
+class RuleIndex[Rule]:
     """An index of rules, each given with its conditions. A rule's place is its position among them.
 
     `is_in_use(rule, usual)` says whether a rule counts when usual values are wanted, or when they are not.
     """
 
-    def __init__(self, rules: Sequence[tuple[_Rule, Sequence[_FieldCondition]]], is_in_use: Callable[[_Rule, bool], bool]) -> None:
+    def __init__(self, rules: Sequence[tuple[Rule, Sequence[_FieldCondition]]], is_in_use: Callable[[Rule, bool], bool]) -> None:
         self._is_in_use = is_in_use
         self._rules = [rule for rule, _ in rules]
         self._bits_of_rules: list[list[int]] = []
@@ -50,7 +48,7 @@ class RuleIndex(Generic[_Rule]):
                 mask |= self._cached_mask_of_value(field, fact.value if isinstance(fact, Known) else ABSENT)
         return mask
 
-    def find_next(self, mask: int, *, after: int, usual: bool) -> tuple[int, _Rule, list[int]] | None:
+    def find_next(self, mask: int, *, after: int, usual: bool) -> tuple[int, Rule, list[int]] | None:
         """Return the first rule after a place whose conditions are all in the mask: its place, itself, and the bit of each condition."""
         places = self._cached_places(mask, usual)
         following = bisect_right(places, after)

@@ -4,8 +4,6 @@ It is generated from `FIELDS`. Editors parse YAML before validating it and turn 
 accepted.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from supportable.facts.field_types import THIRD_PARTY, Field

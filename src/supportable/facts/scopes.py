@@ -3,8 +3,6 @@
 They cannot use `every`, `some`, `same`, `count` or tables, and are evaluated on the deployment's values combined with one node's.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from supportable.facts.conditions import All, Always, Any, Condition, Is, Not, Order, Present, holds, walk

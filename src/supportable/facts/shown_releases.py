@@ -3,8 +3,6 @@
 Readers look releases up here, so that they recognise the new releases that an update of the dates brings.
 """
 
-from __future__ import annotations
-
 from enum import StrEnum
 from typing import NamedTuple
 

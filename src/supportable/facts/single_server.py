@@ -3,8 +3,6 @@
 A *single server* is stated to have no cluster software. A *machine* is one for which the input only shows no sign of a cluster.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.facts.deployment import Deployment, Listing, derive, item_of

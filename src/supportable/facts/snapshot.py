@@ -3,8 +3,6 @@
 Cases store this form, with every fact and its sources, so that a verdict can be reproduced years later.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The record of the vocabulary table `system_roles`, and the look-ups in it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from typing import NamedTuple

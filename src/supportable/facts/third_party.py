@@ -5,8 +5,6 @@ under `third_party`, or only show it in its facts: `nodes.third_party_storage_so
 kinds and products (`component_tables.py`) say which facts show a component, and which facts it implies.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@ A topic (`uses.*`) and a field can say the same thing; `topic_fields.py` defines
 the other would contradict it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.facts import topic_fields

@@ -3,8 +3,6 @@
 `if truth` raises `TypeError`, because it would silently treat UNKNOWN as true or false.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import IntEnum
 from typing import NoReturn

@@ -5,8 +5,6 @@ facts and those that depend on a changed value. A node that ran RHEL 8.10 and no
 that ran RHEL 9.4 keeps it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 
 from supportable.facts.deployment import Deployment, Listing, derive, item_of, values_of

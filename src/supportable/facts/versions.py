@@ -4,8 +4,6 @@
 it gives UNKNOWN.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """Reads a date as people and spreadsheets write it. A date that could mean two days is refused, never guessed."""
 
-from __future__ import annotations
-
 import re
 from datetime import date
 

@@ -1,7 +1,5 @@
 """Checks a URL before a secret, such as a token, is sent to it: the connection must be encrypted or stay on this machine."""
 
-from __future__ import annotations
-
 import re
 from urllib.parse import urlsplit
 

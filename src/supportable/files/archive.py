@@ -4,8 +4,6 @@ Members are stored uncompressed, because compressed output depends on the compre
 was built.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from io import BytesIO
 from zipfile import ZIP_STORED, ZipFile, ZipInfo

@@ -10,14 +10,13 @@ import os
 import re
 from collections.abc import Iterable, Mapping
 from io import IOBase
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from supportable.errors import UsageError
 
 if TYPE_CHECKING:
     from datetime import date
 
-_Kind = TypeVar("_Kind")
 
 Paths = str | os.PathLike[str] | Iterable[str | os.PathLike[str]]
 """One path or several."""
@@ -31,7 +30,7 @@ def wrong_type(name: str, value: object, wanted: str) -> UsageError:
     return UsageError(f"`{name}` does not take {description}", hint=f"pass {wanted}")
 
 
-def require_type(name: str, value: object, kind: type[_Kind], wanted: str) -> _Kind:
+def require_type[Kind](name: str, value: object, kind: type[Kind], wanted: str) -> Kind:
     """Return the value if it has this type."""
     if not isinstance(value, kind):
         raise wrong_type(name, value, wanted)
@@ -68,7 +67,7 @@ def as_mapping(name: str, value: object) -> Mapping[str, Any]:
     return value
 
 
-def as_several(name: str, value: object, kind: type[_Kind], wanted: str) -> tuple[_Kind, ...]:
+def as_several[Kind](name: str, value: object, kind: type[Kind], wanted: str) -> tuple[Kind, ...]:
     """Return one value of a type, or an iterable of them, as a tuple."""
     if isinstance(value, kind):
         return (value,)

@@ -11,8 +11,6 @@ The entries contain code. They are loaded only if no other user can write them o
 program.
 """
 
-from __future__ import annotations
-
 import marshal
 import os
 import sys
@@ -22,7 +20,7 @@ from functools import cached_property, lru_cache
 from io import BytesIO
 from pathlib import Path
 from pickle import Pickler, load
-from typing import Any, TypeVar
+from typing import Any
 from zlib import adler32, crc32
 
 PACKAGE = Path(__file__).parent.parent
@@ -42,7 +40,6 @@ def code_folders(*packages: str) -> tuple[str, ...]:
 PARSER_FOLDERS = code_folders("policy", "facts", "language", "files")
 """The folders of the code that parses and compiles packs. Everything built from packs depends on them."""
 
-_Result = TypeVar("_Result")
 _PACKAGE_PREFIX = f"{PACKAGE}{os.sep}"
 _SOURCE_SUFFIXES = (".yaml", ".py", ".txt", ".onnx")
 _GROUP_OR_OTHERS_WRITE, _OTHERS_WRITE = 0o022, 0o002
@@ -148,10 +145,10 @@ class CacheEntries:
         return ""
 
 
-def cached(name: str, folders: Sequence[str], also: object, make: Callable[[], _Result]) -> _Result:
+def cached[Result](name: str, folders: Sequence[str], also: object, make: Callable[[], Result]) -> Result:
     """Return the result of `make`, cached for as long as the package `folders` and `also` are unchanged."""
     entries = CacheEntries(cache_folder(os.environ), code_folders(*folders), also)
-    value: _Result | None = entries.load(name)
+    value: Result | None = entries.load(name)
     if value is None:
         value = make()
         entries.save(name, value)
@@ -184,7 +181,7 @@ def _file_states(folder: str) -> list[tuple[str, int, int]]:
     """Return name, size and modification time of the files in a folder."""
     try:
         entries = os.scandir(folder)
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return []
     with entries:
         files = [(entry.name, entry.stat()) for entry in entries if entry.name.endswith(_SOURCE_SUFFIXES)]

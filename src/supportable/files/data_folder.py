@@ -4,8 +4,6 @@ On Windows it is below `USERPROFILE` in every shell, because Git for Windows set
 `HOME`, or `LOCALAPPDATA` for updates, and what they stored there is still used.
 """
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Mapping
 from pathlib import Path

@@ -9,8 +9,6 @@ True
 True
 """
 
-from __future__ import annotations
-
 import codecs
 import re
 from contextlib import suppress

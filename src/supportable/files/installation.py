@@ -1,7 +1,5 @@
 """Command lines that fit the way this copy was installed: from a wheel, as a checkout, or as the single file `supportable.pyz`."""
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -4,8 +4,6 @@ The mark of `cases.sqlite` is `cases.sqlite.moved`, which names the destination.
 makes it usable again.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager

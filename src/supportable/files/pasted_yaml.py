@@ -4,8 +4,6 @@ r"""Explains a YAML syntax error that comes from pasting: a tab, an invisible ch
 'invalid YAML: this line has a tab'
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.errors import ErrorDetail, Place

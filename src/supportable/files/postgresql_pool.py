@@ -1,7 +1,5 @@
 """A bounded pool of PostgreSQL connections that survives a restart or a switchover, and fails quickly while it is down."""
 
-from __future__ import annotations
-
 import logging
 import selectors
 import time

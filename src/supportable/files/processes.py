@@ -4,8 +4,6 @@ A command never outlives the caller. It runs under a *guard*, a small shell scri
 closes, which happens however the caller exits. Background processes left by a command that exited normally are not killed.
 """
 
-from __future__ import annotations
-
 import os
 import selectors
 import signal
@@ -173,6 +171,6 @@ def _signal_group(process: subprocess.Popen[bytes], number: int) -> bool:
     """Send a signal to the process group, and return whether any process received it."""
     try:
         os.killpg(process.pid, number)
-    except (ProcessLookupError, PermissionError):
+    except ProcessLookupError, PermissionError:
         return False
     return True

@@ -7,8 +7,6 @@
 Links are followed, and a replaced file keeps its mode and owner. A stream (a device, a pipe, `/dev/stdout`) is written to, not replaced.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import shutil
@@ -203,7 +201,7 @@ def _move(temporary: Path, path: Path, replace: bool) -> None:
         os.link(temporary, path)
     except FileExistsError:
         raise
-    except (OSError, AttributeError):
+    except OSError, AttributeError:
         if os.path.lexists(path):
             raise FileExistsError(errno.EEXIST, os.strerror(errno.EEXIST)) from None
         temporary.replace(path)

@@ -52,7 +52,7 @@ def read_settings(environment: Mapping[str, str]) -> Settings:
     path = settings_file(environment)
     try:
         data = path.read_bytes() if path is not None else b""
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return Settings()
     except OSError as error:
         raise UsageError(f"cannot read the settings file: {reason_of(error)}", Place(str(path))) from None

@@ -1,7 +1,5 @@
 """Quoting for systemd units (systemd.service(5), "Command lines"; systemd.syntax(7), "Quoting")."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 

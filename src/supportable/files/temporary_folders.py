@@ -4,8 +4,6 @@ A folder in use has a locked file, whose lock ends with its process. A folder is
 the lock. So all others stay: a running program's, another user's or machine's, and any on Windows or a file system without locks.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import stat

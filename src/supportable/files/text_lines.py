@@ -4,8 +4,6 @@ A record is one row of the table. The lines `db1,"first` and `second"` are one r
 would swallow the rest of the file, so a multi-line record is accepted only if it has as many columns as the header.
 """
 
-from __future__ import annotations
-
 import csv
 import gzip
 import io

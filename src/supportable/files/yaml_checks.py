@@ -4,8 +4,6 @@ A missing or invalid value is recorded as a problem and returned as empty, so th
 discard their result if there are problems.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from supportable.errors import ErrorDetail, Place, nearest

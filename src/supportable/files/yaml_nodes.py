@@ -1,7 +1,5 @@
 """The nodes of a parsed YAML or JSON document: scalars, sequences and mappings, each with its location."""
 
-from __future__ import annotations
-
 from typing import NamedTuple, Union
 
 from supportable.errors import Place

@@ -4,8 +4,6 @@
 [host, "OS name", "no"]
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

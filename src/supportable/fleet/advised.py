@@ -1,7 +1,5 @@
 """Notes on an inventory that end with advice on the mapping. The first page of an HTML report, for managers, omits that advice."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 

@@ -5,8 +5,6 @@ An *answer* is what `check` says of one deployment (a cluster or a machine): a s
 Note that a field `groups` holds such owners, not groups of urgency. Problems are counted by their text across all vendors, not by rule.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

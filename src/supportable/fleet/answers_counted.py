@@ -7,8 +7,6 @@ systems, have a problem with the same text, it is listed once, for 42.
 An end of support that a purchase may have postponed (`unless`) does not make a cluster unsupported, so it ranks below all other problems.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple

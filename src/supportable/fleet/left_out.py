@@ -4,8 +4,6 @@ Such a part is a further sheet of a workbook, a further list in a JSON document,
 "Not checked: the export has 250 rows, of which 100 are here." `inventory/rows/unread_parts.py` finds the sheets and lists.
 """
 
-from __future__ import annotations
-
 import json
 import math
 from collections.abc import Iterable, Iterator, Sequence

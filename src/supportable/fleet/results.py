@@ -7,8 +7,6 @@ They hold two views of the same systems (deployments):
 - The *answer* is what `check` tells a person: one status across all issuers, using the usual assumptions and extended support.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from fractions import Fraction
 from typing import Any, NamedTuple

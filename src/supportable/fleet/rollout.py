@@ -4,8 +4,6 @@ The changes are the user's own words. Each system is checked before and after th
 Systems that differ only in their key and the names of their nodes are checked once. A different `cluster.name` counts as a difference.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
 from pathlib import Path

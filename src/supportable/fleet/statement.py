@@ -7,8 +7,6 @@
 It judges nothing. The *entries* are read from the answer (what `check` says of a system), mostly from its `stack` of products.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from enum import StrEnum

@@ -1,7 +1,5 @@
 """Says what the owner of an inventory can do about applications that no pack knows: give them dates, or accept them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.files.yaml_text import quoted

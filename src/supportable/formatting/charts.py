@@ -3,8 +3,6 @@
 Positions are percentages, so a chart scales with the page. They are computed as integers, in thousandths of a per cent, and formatted last.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from datetime import date
 from fractions import Fraction

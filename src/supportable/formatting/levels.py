@@ -1,7 +1,5 @@
 """Orders, labels and sums counts of systems ("deployments") by level of support, such as `{"full": 1200, "limited": 3}`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Mermaid interprets directives, links, Markdown and HTML in labels. Everything ex
 therefore written as a character entity (`#34;`).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

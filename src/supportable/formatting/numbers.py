@@ -1,7 +1,5 @@
 """Format counts, percentages and shares."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from fractions import Fraction
 

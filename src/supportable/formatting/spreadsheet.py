@@ -1,7 +1,5 @@
 """Keep a spreadsheet from running the text of a CSV cell as a formula (OWASP, "CSV Injection")."""
 
-from __future__ import annotations
-
 import re
 
 # Everything that `str.isspace` accepts, spelt out because `\s` covers only ASCII in Arrow.

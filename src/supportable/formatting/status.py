@@ -4,8 +4,6 @@ The "shown" status of an answer is its status, except that `supported` with cond
 `supported` for it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Protocol
 

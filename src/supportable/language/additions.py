@@ -7,8 +7,6 @@ This is only grammar. The caller knows the names, and passes their offsets:
 ' that also runs Frobnix 2 too'
 """
 
-from __future__ import annotations
-
 import re
 
 Offsets = tuple[int, int]

@@ -1,7 +1,5 @@
 """Decides whether an upgrade or migration is finished. It is pending unless the words say otherwise."""
 
-from __future__ import annotations
-
 import re
 
 _MOVE = r"(?<!live[ -])(?:upgrad|updat|migrat|mov|switch)(?:e|ed|ing|ion)?"

@@ -3,8 +3,6 @@
 A *slot* is a gap in a pattern, such as `{number}`. A *cue* is a phrase's grammatical role, such as denying the next fact.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -12,8 +12,6 @@ A template becomes a sequence of parts, each a kind and its content. `docs/packs
     {!words}               NOT_BEFORE  a template that must not follow
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any

@@ -3,8 +3,6 @@
 Letter case, hyphens, articles, word endings and British or American spelling are ignored, and numbers match in digits or words.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The word lists beside this file, and the forms of a word."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import cache

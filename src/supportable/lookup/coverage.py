@@ -5,8 +5,6 @@ releases that these rules name, "Exchange Server 5.5 to Exchange Server SE"; and
 looked for and did not find.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

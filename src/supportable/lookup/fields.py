@@ -6,8 +6,6 @@ A field is a property of a system, and a topic is something that it uses. For "t
 A field's score begins with its keywords, of which the best match counts 1. The three constants below then adjust it.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence

@@ -10,8 +10,6 @@ What the dates in a pack's table mean depends on the clause that reads it:
 - a statement that answers "unreleased": the last day before the release.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import date, timedelta
 from typing import NamedTuple

@@ -6,8 +6,6 @@ For SQL Server 2019 and 2022, one result is the rule `sql-server-2022-upgrades.i
 system, each such topic is set to the older release in turn, and the rules (clauses) on that topic are evaluated.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ product ("SQL Server"), a name ("SQL Server 2016 SP3") and the facts of one inst
 product or the edition, is taken from the condition of the rule (clause) that reads the table.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence

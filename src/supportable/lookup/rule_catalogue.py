@@ -5,8 +5,6 @@ of all dates. `find_named_product` turns "Exchange 2019" into a product with the
 one with every release, and "Microsoft" into one that has only an issuer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import NamedTuple
 

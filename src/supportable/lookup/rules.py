@@ -4,8 +4,6 @@ A clause may have topic rules, each of which allows or forbids something that a 
 `exchange-storage.volumes`, one is "san: allowed".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.parts import Rule

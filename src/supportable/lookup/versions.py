@@ -6,8 +6,6 @@ product, `compatibility` has the rule `kb2681562.windows-releases`, which is met
 No cluster is assumed, so each rule is evaluated alone, and there is no overall status.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import chain
 from typing import NamedTuple

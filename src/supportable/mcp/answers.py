@@ -4,8 +4,6 @@ A problem, which is a rule that the system breaks, becomes a dictionary with the
 left in here, and `replies` drops them later. The order of the keys is the order in the reply. `full` asks for every detail.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from supportable.advisor import Advice

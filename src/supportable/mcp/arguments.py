@@ -7,8 +7,6 @@ Both are limited in size. Evidence may contain passwords, so messages about its 
 it, such as a product's, is still repeated. Words in `facts` that were not recognised are reported, each with what to write instead.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection, Mapping

@@ -4,8 +4,6 @@ A reply is a dictionary. It is sent twice, as structured content and as the same
 So every size here counts both copies.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection, Mapping

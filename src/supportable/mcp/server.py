@@ -5,8 +5,6 @@ validated against the tool's schema in `tools.yaml`, and passed to the method of
 with `problems`, so that the assistant can correct its call.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Callable, Iterator, Mapping

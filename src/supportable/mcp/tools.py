@@ -5,8 +5,6 @@ Each asks the library, and returns a dictionary that is cut to a few KB unless `
 `questions` and so on. `truncate_to_fit` drops empty values, so "", `None` or an empty list means that a key is left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -6,8 +6,6 @@ A *topic* is a field for something that the system uses, such as BitLocker.
 Only `save` writes. The file may be edited while the user reviews the diff, so `save` first checks that it is unchanged.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from pathlib import Path

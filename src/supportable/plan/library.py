@@ -1,7 +1,5 @@
 """A plan for Python programs: what `supportable plan` gives, from the input of `Advisor.check`."""
 
-from __future__ import annotations
-
 import json
 from datetime import date
 from typing import Any

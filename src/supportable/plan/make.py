@@ -3,8 +3,6 @@
 Waivers in the evidence count as they do in `check`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path

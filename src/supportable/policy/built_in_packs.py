@@ -3,8 +3,6 @@
 That takes several seconds, and most vocabularies only add products, which changes no built-in rule.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from supportable.facts import catalogue, vocabulary

@@ -4,8 +4,6 @@ A pack's *calendar* says which of its clauses are in force on a date. A *form* i
 Its *precheck* is a few conditions that can show, without loading the pack, that none of its clauses applies (`engine/prechecks.py`).
 """
 
-from __future__ import annotations
-
 import marshal
 import os
 import sys

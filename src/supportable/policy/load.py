@@ -10,7 +10,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
 from pathlib import Path
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from supportable.errors import ErrorDetail, PackError, UsageError, nearest
 from supportable.facts.dates import NO_DATE
@@ -27,9 +27,6 @@ from supportable.policy.vocabularies import load_vocabularies
 if TYPE_CHECKING:
     from datetime import date
 
-_PackId = TypeVar("_PackId")
-_Loaded = TypeVar("_Loaded")
-
 
 def load_packs(paths: Paths = ()) -> tuple[Pack, ...]:
     """Load the built-in packs and those at `paths`, or raise `PackError` with every problem of every pack."""
@@ -45,9 +42,9 @@ def _folders(extra: Sequence[Path | str]) -> list[Path]:
     return pack_folders(tuple(Path(path) for path in extra))
 
 
-def load_each(packs: Iterable[_PackId], load: Callable[[_PackId], _Loaded]) -> list[_Loaded]:
+def load_each[PackId, Loaded](packs: Iterable[PackId], load: Callable[[PackId], Loaded]) -> list[Loaded]:
     """Apply `load` to each pack, named by its folder or number; raise `PackError` with the problems of all packs."""
-    loaded: list[_Loaded] = []
+    loaded: list[Loaded] = []
     problems: list[ErrorDetail] = []
     for pack in packs:
         try:

@@ -3,8 +3,6 @@
 The same files give the same bytes on every machine.
 """
 
-from __future__ import annotations
-
 import json
 from contextlib import suppress
 from pathlib import Path

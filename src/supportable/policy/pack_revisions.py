@@ -3,8 +3,6 @@
 Only `git archive` is run; the repository is never changed.
 """
 
-from __future__ import annotations
-
 import io
 import subprocess
 import tarfile
@@ -46,7 +44,7 @@ def _read_revision(folder: Path, revision: str, text: str) -> list[tuple[str, by
     command = ["git", "-C", str(folder), "archive", "--format=tar", revision, "."]
     try:
         process = subprocess.run(command, capture_output=True, timeout=60, check=False)
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         raise UsageError(f"`{text}` cannot be read: git did not respond", hint=hint) from None
     if process.returncode:
         raise UsageError(f"`{text}` cannot be read: no such revision in git", hint=hint)

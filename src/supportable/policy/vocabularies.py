@@ -5,8 +5,6 @@ packs. They come from three places: the built-in packs (`load_shipped`), a user'
 that a support case stores (`add_stored_vocabularies`).
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Sequence
 from functools import cache

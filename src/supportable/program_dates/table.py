@@ -8,8 +8,6 @@ Apart from versions, a name must be entirely: words of the vendor, a listed name
 True
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from functools import cache, cached_property, lru_cache
 from typing import NamedTuple

@@ -13,8 +13,6 @@ A label is the text that announces a secret, such as `password=`. `evidence/coll
 A pattern is compiled only when a text has one of its words, because every command redacts, and few texts have a secret.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cache

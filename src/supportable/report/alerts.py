@@ -3,8 +3,6 @@
 A "supported" answer has no alerts, and every other answer has at least one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

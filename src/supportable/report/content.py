@@ -5,8 +5,6 @@ A verdict has one finding for each of the vendor's rules ("clauses"), whose outc
 "not-applicable". A `FactUsed` is one fact that a rule looked at. `content_parts.py` explains the records that come out.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator

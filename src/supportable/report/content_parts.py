@@ -4,8 +4,6 @@ A report has one `IssuerReport` for each vendor ("issuer"). A clause is one of a
 All texts have control characters escaped, but are not yet escaped for any format.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer

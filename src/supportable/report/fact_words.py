@@ -1,7 +1,5 @@
 """Puts a fact into words, for the tables of facts in reports and in the console."""
 
-from __future__ import annotations
-
 from supportable.evidence.names import name_of
 from supportable.evidence.names.keys import label
 from supportable.facts.derived import reasons_for

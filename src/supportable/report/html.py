@@ -3,8 +3,6 @@
 The layout is in `page.html.jinja`. `scale` places a small drawing of the support levels that a vendor's rules leave possible.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.judgement import Judgement

@@ -4,8 +4,6 @@ The document has the answer that a person reads, and each vendor's ("issuer's") 
 finding for each of the vendor's rules ("clauses"), with the facts that the rule used or lacked.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Renders a system as one line of JSON: its answer without the strict verdicts, or why it has none."""
 
-from __future__ import annotations
-
 import json
 
 from supportable.answer.judgement import Judgement

@@ -9,8 +9,6 @@ one requirement or recommendation) is then a case. JUnit has no "unknown" result
 There is no timestamp, so the output is deterministic.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple

@@ -4,8 +4,6 @@
 files goes into code spans (`code`), where GitHub creates no links, mentions or issue references.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence

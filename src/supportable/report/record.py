@@ -12,8 +12,6 @@ The text and HTML reports only lay it out. For `examples/web.yaml`, the text has
         - Fencing device: yes
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 Each format is imported when it is used, for fast startup.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.answer.judgement import Judgement

@@ -8,8 +8,6 @@ by parsing the question with it. The first that gives the wanted fact is used, i
 3. the option `--answer FIELD=VALUE`, which needs no test.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.judgement import Judgement

@@ -5,8 +5,6 @@ worst problem, a doubt, warnings and coming ends of support. `system_rows.choose
 depends on how near an end is, so the web console can store them.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer

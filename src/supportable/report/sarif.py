@@ -11,8 +11,6 @@ Code scanning rejects a whole upload if one result has no file, shows results of
 `full`. SARIF requires the level `none` for every kind but `fail`, and doubled braces in messages.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence

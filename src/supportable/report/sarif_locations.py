@@ -4,8 +4,6 @@ A finding is shown where its first fact was read. One without such a fact is sho
 rejects a result without a location. Throughout, `places` maps each input file to its path in the repository.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 from urllib.parse import quote

@@ -5,8 +5,6 @@ Both only lay out the texts of a `DetailedReport`. The numbers after `width` in 
 the first line and of the following ones.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 from supportable.answer.output.rule_text import Paint

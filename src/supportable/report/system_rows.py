@@ -6,8 +6,6 @@
 `make_row` chooses the cause, `write_headline` and `describe_urgency` sum up the groups, and the `render_` functions lay out the rows.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 A strict verdict is one vendor's result when nothing is assumed about missing facts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.answer.judgement import Judgement

@@ -1,7 +1,5 @@
 """Lists the topics as text or JSON, with the vendors that have rules about each. A topic is something a system uses, such as BitLocker."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Finds the rule that comes closest to words of a file that were not recognised. It is something to read, and no verdict."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.answer.parts import Rule

@@ -4,8 +4,6 @@ Each of these is reduced to a key, and a text names a document if they share a k
 A title counts only in quotation marks, or as the whole text.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.policy.engine.documents import Document

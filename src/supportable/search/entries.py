@@ -4,8 +4,6 @@ A clause's stance is the label that it is shown with, such as "required", "advic
 for. A matrix is a table of a pack, such as that of the operating systems on which each release runs; its rows are stored in words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from typing import NamedTuple

@@ -4,8 +4,6 @@
 "database availability group". Terms contain only letters and digits, so user input never reaches FTS5 as an operator.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 from functools import cache

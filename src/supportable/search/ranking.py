@@ -7,8 +7,6 @@
 Rules for other products are demoted and marked, never hidden. Scores are not shown, because none separates "there is no rule" from a hit.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from heapq import nlargest
 from typing import NamedTuple

@@ -5,8 +5,6 @@ condition: it keeps the possible values of each field and forgets how they combi
 and never that the engine would apply it. A family is all releases of one product, oldest first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from itertools import groupby
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 The folder holds `tokenizer.json` and `onnx/model.onnx` of a sentence-transformers model with mean pooling. Nothing is downloaded.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

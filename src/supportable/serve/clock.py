@@ -1,7 +1,5 @@
 """The console's clock. Timestamps are in UTC and sort as strings; dates are in the local time zone."""
 
-from __future__ import annotations
-
 from datetime import UTC, date, datetime, timedelta
 
 

@@ -4,8 +4,6 @@ The file is YAML with the sections `sign_in`, `access` and `notifications`. The 
 example, becomes a `Grant`. The readers below add each mistake to `problems` and go on, so that one run reports them all.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from pathlib import Path

@@ -4,8 +4,6 @@ No function raises an error. A wrong value is added to `problems` with its place
 reports all mistakes. The caller must not use the values if there are problems.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from pathlib import Path

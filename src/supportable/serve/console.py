@@ -12,7 +12,7 @@ from concurrent.futures import Future
 from datetime import timedelta
 from functools import cached_property, partial
 from threading import BoundedSemaphore
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from supportable.advisor import Advisor
 from supportable.policy.load import load_all_packs
@@ -32,7 +32,6 @@ if TYPE_CHECKING:
     from supportable.mcp.server import Server
     from supportable.serve.access.oidc import Provider
 
-_Report = TypeVar("_Report")
 READING_LIMITS, REPORTING_LIMITS = TaskLimits(time_s=60, memory_mb=1_000), TaskLimits(time_s=600, memory_mb=2_000)
 WAIT_S = 5
 """How long a request waits for a report before it gets status 202."""
@@ -89,12 +88,12 @@ class Console:
         logging.basicConfig(format="%(message)s")
         return Server(self.advisor)
 
-    def begin_report(self, about: Hashable, task: Callable[[], _Report]) -> tuple[Future[_Report], Progress]:
+    def begin_report[Report](self, about: Hashable, task: Callable[[], Report]) -> tuple[Future[Report], Progress]:
         """Start computing today's report for a key, unless that has already started."""
         progress = Progress()
         return self._reports.get((clock.today(), about), lambda: (self._reporters.start(task, progress), progress))
 
-    def report(self, about: Hashable, task: Callable[[], _Report]) -> _Report | None:
+    def report[Report](self, about: Hashable, task: Callable[[], Report]) -> Report | None:
         """Return today's report for a key, or `None` while it is being computed. Reports are cached in memory, never stored."""
         key = (clock.today(), about)
         future, _ = self.begin_report(about, task)

@@ -9,8 +9,6 @@ policies and date:
 - The others renew a heartbeat. If that stops for `TAKE_OVER_S`, a server that differs takes over.
 """
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Mapping

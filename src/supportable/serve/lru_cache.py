@@ -1,23 +1,19 @@
 """A thread-safe cache of limited size."""
 
-from __future__ import annotations
-
 from collections import OrderedDict
 from collections.abc import Callable, Hashable
 from threading import Lock
-from typing import Any, Generic, TypeVar
-
-_Value = TypeVar("_Value")
+from typing import Any
 
 
-class LruCache(Generic[_Value]):
+class LruCache[Value]:
     """A cache that evicts the least recently used value."""
 
     def __init__(self, maximum: int) -> None:
         self._maximum, self._lock = maximum, Lock()
-        self._values: OrderedDict[Hashable, _Value] = OrderedDict()
+        self._values: OrderedDict[Hashable, Value] = OrderedDict()
 
-    def get(self, key: Hashable, make: Callable[[], _Value]) -> _Value:
+    def get(self, key: Hashable, make: Callable[[], Value]) -> Value:
         """Return the cached value of a key, computing it once if it is missing."""
         with self._lock:
             if key not in self._values:
@@ -27,7 +23,7 @@ class LruCache(Generic[_Value]):
             self._values.move_to_end(key)
             return self._values[key]
 
-    def take(self, fits: Callable[[Any], bool]) -> list[_Value]:
+    def take(self, fits: Callable[[Any], bool]) -> list[Value]:
         """Remove and return the values whose keys match."""
         with self._lock:
             return [self._values.pop(key) for key in list(self._values) if fits(key)]

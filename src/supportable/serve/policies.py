@@ -7,8 +7,6 @@ term of the preceding word, so `Exchange 2019` does not match the phrase for Win
 `views/static/search.js` does the same for the static site.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Converts errors of the library and the console into a `Refusal`: a list of problems with an HTTP status."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from supportable.errors import CaseConflict, CaseError, ErrorDetail, StoreError, SupportableError, UnknownCase, reason_of

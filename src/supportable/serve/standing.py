@@ -4,8 +4,6 @@ Each system is in one of four groups: act now, ends soon, unknown or fine. A sta
 past weeks, and two sentences made from them: the headline and the trend.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import timedelta
 from typing import NamedTuple

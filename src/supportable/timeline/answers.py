@@ -4,8 +4,6 @@ The answer is computed for each day on which a relevant rule, waiver or contract
 The answer can change on dates when no vendor's level does, for example when extended updates are no longer sold.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Colour is never the only cue. Style attributes are not used, because the page's Content Security Policy forbids them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

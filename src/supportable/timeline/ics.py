@@ -1,7 +1,5 @@
 """Renders a timeline as a calendar with one event per change. An event is identified by the deployment and its date."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.evidence.names import issuer_name

@@ -3,8 +3,6 @@
 `from` and `until` are `null` for an open end. A span without `until` is valid only as far as anything is known.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

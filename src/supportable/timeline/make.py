@@ -1,7 +1,5 @@
 """Builds the timeline of one deployment and renders it. Waivers in the evidence apply on the dates that they cover."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

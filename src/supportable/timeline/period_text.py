@@ -4,8 +4,6 @@ A period has dates, a status such as "not supported by Microsoft", and news: the
 problems are those that give a period its status. A problem's `unless` names the extended support whose purchase would avert it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Positions are percentages, as strings. A chart extends beyond the known dates on
 lighter.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import date
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 The status of a system is that of its worst part, so its bar alone does not show when the other parts end.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Renders a timeline as text: the answers over time and, with `full`, each vendor's spans and the changes between them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.output.stack_text import stack_paragraph

@@ -3,8 +3,6 @@
 Causes with the same events are grouped, because publishing a document introduces all its clauses at once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -11,8 +11,6 @@ Nothing is kept between calls. The search is replayed over the existing trials, 
 undecided.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from itertools import combinations
 from typing import NamedTuple

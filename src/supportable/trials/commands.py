@@ -4,8 +4,6 @@ A command never outlives the runner (`files/processes.py`). Background processes
 cluster, are left running until the trial's `tear_down` command stops them.
 """
 
-from __future__ import annotations
-
 import os
 import shlex
 from collections.abc import Callable

@@ -9,8 +9,6 @@ error rate (Ville 1939), whereas Wald's slightly closer boundaries guarantee onl
 `goal.rate`, either result is possible.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

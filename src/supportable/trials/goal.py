@@ -4,8 +4,6 @@ A trial is one attempt to reproduce an issue. `TrialThresholds(rate=0.1, alpha=0
 may be called "not reproduced" at most 5 % of the time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from math import log, log1p
 from typing import Any, NamedTuple

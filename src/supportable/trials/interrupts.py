@@ -3,8 +3,6 @@
 An exception could interrupt a journal write or skip a tear-down. The count is checked only where stopping is safe.
 """
 
-from __future__ import annotations
-
 import signal
 import threading
 from typing import Any

@@ -11,8 +11,6 @@ Each line is flushed to disk before the next step, so a run can resume after a c
 other unreadable line is an error and is never skipped.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

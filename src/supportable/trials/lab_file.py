@@ -8,8 +8,6 @@ The helpers add what is wrong to `problems` and return a stand-in, so that one `
 deployment files are located but not parsed.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from pathlib import Path

@@ -13,8 +13,6 @@ The order of the trials depends only on the seed. An interrupted trial has no ou
 run's log on disk) records the earlier start.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import shutil

@@ -15,8 +15,6 @@ martingale at q, Robbins 1970).
 In sum each rate is excluded wrongly with probability at most alpha. The lower bound is the mirror image, with beta and `goal.background`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 from math import exp, expm1, inf, isclose, lgamma, log, log1p, pi

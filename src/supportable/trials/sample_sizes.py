@@ -5,8 +5,6 @@
 (24.8, (61, 3))
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from math import exp, expm1, log1p
 

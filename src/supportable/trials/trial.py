@@ -3,8 +3,6 @@
 "No outcome" differs from "not appeared": a failed probe, a timeout or a signal says nothing about the issue.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -9,8 +9,6 @@ A trial in which the issue appears is a step up, and one in which it does not is
 (2, 32)
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from math import ceil, inf, log, log1p
 from typing import NamedTuple

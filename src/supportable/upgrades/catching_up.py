@@ -4,8 +4,6 @@ If one node has SLES 15 SP7 and the other SP6, the second catches up by installi
 of its cluster, by field. The "levels" of a release are the release itself and its updates, such as the service pack.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

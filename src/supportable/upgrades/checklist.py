@@ -4,8 +4,6 @@ A procedure has a vendor's steps for one change, such as a new operating system.
 application's node out of service first. Each line of a note arrives as a `Prerequisite`; steps and lines have a `WorkPhase` of the work.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple

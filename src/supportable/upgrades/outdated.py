@@ -3,8 +3,6 @@
 These are the facts that belong to the old release by definition, and those that its pack lists under `resets`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from supportable.facts.catalogue import per_catalogue

@@ -3,8 +3,6 @@
 A rule says whether a pair is supported today. An upgrade also passes through pairs whose support has ended, so an expired row counts here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from enum import Enum, auto
 

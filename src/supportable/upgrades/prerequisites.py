@@ -1,7 +1,5 @@
 """Fits a procedure and the packs' notes on it to the facts of the nodes, and checks the notes against them."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 

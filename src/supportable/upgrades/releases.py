@@ -5,8 +5,6 @@ not a list of valid targets. The packs list each such product's releases as `Num
 an update of it.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from supportable.evidence.names import name_of

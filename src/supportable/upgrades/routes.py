@@ -5,8 +5,6 @@ SLES 15 SP3 stops at SP6 on its way to SP7, because at most two service packs ma
 their procedures; `upgrade_paths.py` adds those.
 """
 
-from __future__ import annotations
-
 from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import short_term_releases
 from supportable.policy.tables.procedures import UpgradePath, upgrade_paths

@@ -1,7 +1,5 @@
 """Finds a rolling upgrade that has reached only some nodes. Vendors allow that state only while the upgrade lasts."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.builds import NODE_BUILD

@@ -9,8 +9,6 @@ Rules judge states, and two supported states need not have a direct upgrade betw
 procedures alone, so it needs neither an answer nor a planner.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 
 from supportable.facts.fact import ABSENT

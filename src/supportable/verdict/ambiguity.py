@@ -8,8 +8,6 @@ Neither reading is ambiguous, so only missing facts leave it unknown. With all f
 reading and its worst level that of the strict one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import NamedTuple
 

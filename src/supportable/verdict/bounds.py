@@ -1,7 +1,5 @@
 """Merges the outcomes of an issuer's packs into the best and worst tier of its verdict."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

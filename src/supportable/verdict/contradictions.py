@@ -1,7 +1,5 @@
 """Finds the clauses that disagree about a deployment, of which one yields to the other."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

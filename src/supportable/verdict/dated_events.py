@@ -1,7 +1,5 @@
 """Finds what happened to a clause between two dates: its document was published, for example, or a waiver of it ended."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

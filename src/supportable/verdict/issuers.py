@@ -1,7 +1,5 @@
 """Filters packs by the selected vendors."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.errors import UsageError, nearest

@@ -4,8 +4,6 @@ A requirement that fails caps the level. If support for a release ends on 30 Jun
 fail on 1 July, and is the cause of that change. `dated_events.py` adds what happened to the clause, such as the end of a row in its table.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment

@@ -1,7 +1,5 @@
 """The library's functions for strict verdicts alone."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import date
 

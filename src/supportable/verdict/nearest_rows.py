@@ -3,8 +3,6 @@
 Such a row is shown but never accepted: almost the right firmware is the wrong firmware.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

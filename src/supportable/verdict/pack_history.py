@@ -7,8 +7,6 @@ Clauses that cannot apply to the deployment are not updated, so the result is va
 Without a deployment it is valid for any.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator, Mapping
 from functools import cache, cached_property

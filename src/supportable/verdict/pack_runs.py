@@ -1,7 +1,5 @@
 """Runs one pack on a deployment: by its compiled function, or clause by clause with the reference evaluator."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ The dates judged are those on which a relevant document, clause, table row, waiv
 nothing changes between them. Nothing is known after the last date, which does not mean that nothing changes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Only the undecided clauses can still change, so they are compiled once, in their
 differ where a document is silent: a release that an open table does not list passes in the first, and fails in the second.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The wording of findings, duties and verdicts, shared by all report formats."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

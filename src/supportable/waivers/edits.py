@@ -3,8 +3,6 @@
 Fewer edits are cheaper; then milder ones (the order of `EDIT_KINDS`); then those that move a value or bound less far.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ The letter discloses only the facts that the clause uses. The waiver file in it 
 exception that was never granted cannot take effect.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 

@@ -7,8 +7,6 @@ The text follows the answer of `check`. If only some documents were selected, th
 verdicts, which assume nothing, and lists unchecked requirements apart from blocking ones, because they may turn out to be met.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@ It follows the strict verdicts, which assume nothing. Unchecked requirements (`l
 (`in_the_way`), because they may turn out to be met. A "standpoint" is a vendor, and a "reading" a change that would resolve a rule.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from typing import Any

@@ -7,8 +7,6 @@ Costs add up, so a best-first search can stop early.
 An unknown fact never causes an edit. A rewording that leaves the condition UNKNOWN is accepted, and `truth` shows that.
 """
 
-from __future__ import annotations
-
 import heapq
 from collections import Counter
 from collections.abc import Iterator, Mapping

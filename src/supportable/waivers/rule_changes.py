@@ -8,8 +8,6 @@ Each change is verified with the reference evaluator against all of the vendor's
 requirement applies is discarded, because silence is not support. An unknown requirement gets no changes: its facts come first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

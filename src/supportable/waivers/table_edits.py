@@ -4,8 +4,6 @@ A row matches if all its cells do; an empty cell (`None`) matches anything. A ma
 excludes it. To list a deployment whose firmware no row has, a nearly matching row can accept that firmware too, or a row can be added.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

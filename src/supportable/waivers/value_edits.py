@@ -5,8 +5,6 @@
 [(1, 'bound', 1)]
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from datetime import date
 

@@ -1,7 +1,5 @@
 """The operations behind `explain --why-not` and `waiver request`. As in `check`, waivers in the evidence apply."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Describes a proposed rule change in words, for reports and letters."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from supportable.facts.conditions import All, Always, Any, Condition, Count, Is, Not, Order, Present, Same

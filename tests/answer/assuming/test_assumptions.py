@@ -1,7 +1,5 @@
 """No assumption contradicts a stated fact or concerns another platform."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 

@@ -1,7 +1,5 @@
 """A node that the input only names is assumed to be like the others, whatever the kind of input."""
 
-from __future__ import annotations
-
 import pytest
 
 from answer.systems import DAY, SYSTEMS, deployment

@@ -1,7 +1,5 @@
 """A rule's condition is compared with the facts: it fails, is answered, or is left to confirm."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """What people write in the first draft of a file is read, and reaches the rules."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

@@ -1,7 +1,5 @@
 """Nodes that run different releases of the application."""
 
-from __future__ import annotations
-
 from supportable import Advisor
 
 GROUP = {"workload": "SQL Server availability group", "service": "WSFC", "os": "Windows Server 2019"}

@@ -1,7 +1,5 @@
 """A side question never costs the verdict, and never lifts a rule or a vendor's list."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

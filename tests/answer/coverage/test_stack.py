@@ -1,7 +1,5 @@
 """The stack: a row for each product, who supports it, and what follows for the status and the headline."""
 
-from __future__ import annotations
-
 import json
 import random
 from functools import partial

@@ -1,7 +1,5 @@
 """A topic and the field that says the same are one fact: either spelling reaches the rules of both, on every way in."""
 
-from __future__ import annotations
-
 from functools import cache
 from random import Random
 

@@ -1,7 +1,5 @@
 """Answers for many deployments share cached work, and equal the answers computed separately."""
 
-from __future__ import annotations
-
 import random
 from functools import partial
 

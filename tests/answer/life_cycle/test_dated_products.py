@@ -1,7 +1,5 @@
 """The products of which only end dates are known: every release is found in time, and no other name raises an alarm."""
 
-from __future__ import annotations
-
 import csv
 from pathlib import Path
 

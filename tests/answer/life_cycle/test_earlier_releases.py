@@ -1,7 +1,5 @@
 """A release older than the oldest ended one has ended: in files, words and fleets, and without a date of its own."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """SAP supports HANA on single updates of the operating system, each with its revisions and kernels, until their last stream ends."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

@@ -1,7 +1,5 @@
 """The fix for an end of support names a release, and keeps all else that its pack says."""
 
-from __future__ import annotations
-
 from supportable import Advisor
 
 

@@ -1,7 +1,5 @@
 """A release that is newer than the packs is called that, and a value that names several releases is judged as that set."""
 
-from __future__ import annotations
-
 import pytest
 
 from command_runs import json_answer

@@ -1,7 +1,5 @@
 """What an answer says of its evidence: the date, the gaps, and "no cluster found"."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """If only the Pacemaker build suggests the operating system, the answer asks for confirmation and shows the likely result."""
 
-from __future__ import annotations
-
 import pytest
 
 from command_runs import json_answer

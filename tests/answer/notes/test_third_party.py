@@ -1,7 +1,5 @@
 """The note that an answer gives for each third-party component."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

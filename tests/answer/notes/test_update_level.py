@@ -1,7 +1,5 @@
 """What a build shows: the update level, a preview, a trial edition, the age of Azure Local. The expected results are model-labelled."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 from textwrap import wrap

@@ -3,8 +3,6 @@
 The scenarios, which include real evidence, and the question files check the same rule on the answers they compute anyway.
 """
 
-from __future__ import annotations
-
 import html
 
 from headline_rule import headline_faults

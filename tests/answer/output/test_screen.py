@@ -1,7 +1,5 @@
 """The parts of an answer besides its status: unattributed evidence, hints, end-of-support dates and the footer."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.advisor import Advice, Advisor

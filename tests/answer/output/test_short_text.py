@@ -1,7 +1,5 @@
 """The short text is short, keeps what limits the answer, and leaves out nothing that `--full` does not have."""
 
-from __future__ import annotations
-
 import re
 from itertools import product
 from statistics import median

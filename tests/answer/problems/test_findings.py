@@ -1,7 +1,5 @@
 """Small reference inputs, including the examples of KB 810986, with their expected results."""
 
-from __future__ import annotations
-
 import json
 import shlex
 

@@ -1,7 +1,5 @@
 """Disabled fencing is a warning where this system's vendors have no rule on it."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The level of a finding, and what it rests on: a grade that the vendor describes, a broken requirement, or a product that cannot work."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

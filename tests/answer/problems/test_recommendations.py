@@ -1,7 +1,5 @@
 """A recommendation that a deployment does not follow is shown, and does not change the status."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Every sentence of an answer is true of the nodes that it names, and is attributed to a rule and a source that say it."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import combinations
 

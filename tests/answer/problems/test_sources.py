@@ -1,7 +1,5 @@
 """How an answer describes its documents: which omit a point, which are missing, and which of two takes precedence."""
 
-from __future__ import annotations
-
 import html
 import json
 import shutil

@@ -1,7 +1,5 @@
 """An unstated application, release, topology or Windows version is not asked for if all values fail. Also dates before a release."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import combinations
 

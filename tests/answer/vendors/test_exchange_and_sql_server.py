@@ -1,7 +1,5 @@
 """Rules for Exchange and SQL Server, each tested on all releases to which it applies."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Answers for Linux clusters that depend on one more fact, on a minor release, or on a system that no policy covers."""
 
-from __future__ import annotations
-
 import pytest
 
 from headline_rule import summary_of

@@ -1,7 +1,5 @@
 """The platform of a Linux cluster: hypervisors, clouds, processors, watchdogs and quorum servers."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

@@ -1,7 +1,5 @@
 """Exceptions and scopes in Microsoft's documents that a rule must keep. The cases in each pack test the statuses more widely."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

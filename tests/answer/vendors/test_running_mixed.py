@@ -1,7 +1,5 @@
 """What vendors say about nodes with different releases, and about older Exchange servers beside Subscription Edition."""
 
-from __future__ import annotations
-
 import json
 from itertools import combinations
 

@@ -1,7 +1,5 @@
 """Answers from facts alone, without a typed question, for the vendors of hosts, clouds, databases and cluster software."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

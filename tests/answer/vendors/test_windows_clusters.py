@@ -1,7 +1,5 @@
 """Answers for Windows clusters: common configurations are supported, and no fact that Microsoft excludes is ignored."""
 
-from __future__ import annotations
-
 import pytest
 
 from answer.systems import DAY, Facts, deployment

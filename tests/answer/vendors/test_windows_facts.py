@@ -1,7 +1,5 @@
 """Answers for Windows clusters from facts alone, without a typed question."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

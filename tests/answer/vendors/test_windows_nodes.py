@@ -1,7 +1,5 @@
 """Rules for Windows cluster nodes: how many may share disks, how they may differ, and which facts a strict verdict needs."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

@@ -1,7 +1,5 @@
 """What a text only mentions, plans or says of one part never makes a yes, and harmless remarks never cost one."""
 
-from __future__ import annotations
-
 import pytest
 
 from prerequisites import INPUTS

@@ -1,7 +1,5 @@
 """Questions that need interpretation: dates, sums, ranges, changes, and mentions of things that the system does not have."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

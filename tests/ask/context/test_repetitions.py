@@ -1,7 +1,5 @@
 """Redundant words do not prevent "supported", but similar significant ones do. Dates and kinds of nodes are found anywhere."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """The choices of questions use existing fields and values, and their names are parsed correctly."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.answer.answer import Answer

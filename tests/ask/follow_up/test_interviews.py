@@ -1,7 +1,5 @@
 """Interviews about twenty systems, starting without facts: few questions, none redundant, and an answer."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A reply gives a verdict only on what was asked, and says why where it gives none."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

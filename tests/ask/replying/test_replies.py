@@ -1,7 +1,5 @@
 """The three kinds of reply: a verdict, the closest rules, a support procedure; and the verdict on one rule."""
 
-from __future__ import annotations
-
 import json
 import random
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A question that names two releases of one product gets the way between them."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """A short question begins with yes or no where a rule decides, and only there."""
 
-from __future__ import annotations
-
 import pytest
 
 from headline_rule import headline_faults

@@ -1,7 +1,5 @@
 """The starter deployment file reads back as the known facts, and asks the relevant questions."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """All names of a product give a question the same status."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A neighbouring machine, product, sentence or rejected choice is no fault of the system."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor, read_files

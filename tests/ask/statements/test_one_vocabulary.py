@@ -1,7 +1,5 @@
 """A product or feature name that works in a file works in `ask`, and the reverse."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor, deployment_from, read_files

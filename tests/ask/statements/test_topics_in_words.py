@@ -1,7 +1,5 @@
 """Topics, unrecognised words, and questions that name no release."""
 
-from __future__ import annotations
-
 import os
 
 import pytest

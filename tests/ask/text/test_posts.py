@@ -1,7 +1,5 @@
 """Questions as written in posts and emails: with typos, with background text, and with several questions at once."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """A date stands once, in the entry for its release, and a rule reads it."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

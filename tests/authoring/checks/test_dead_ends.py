@@ -1,7 +1,5 @@
 """Dead ends: supported deployments without an upgrade path when their support ends."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

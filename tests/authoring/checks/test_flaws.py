@@ -1,7 +1,5 @@
 """The static analyses of packs agree with checking every deployment."""
 
-from __future__ import annotations
-
 from itertools import product
 
 import pytest

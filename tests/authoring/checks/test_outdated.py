@@ -1,7 +1,5 @@
 """Outdated packs: releases that no table lists, documents with a newer revision in another pack, and tables used too widely."""
 
-from __future__ import annotations
-
 import pytest
 
 from authoring.checks.test_release_gaps import life_cycle

@@ -1,7 +1,5 @@
 """Supported releases that an issuer's documents omit."""
 
-from __future__ import annotations
-
 import pytest
 
 from judgements import clause, document, pack

@@ -1,7 +1,5 @@
 """Lint finds rules that end one release too early, and lists that refuse what their document never considered."""
 
-from __future__ import annotations
-
 import json
 import re
 

@@ -1,7 +1,5 @@
 """The wording of a quotation sets the level of its clause, and a statement forbids nothing that is not evaluated."""
 
-from __future__ import annotations
-
 from strategies import DOCUMENT
 from supportable.authoring.checks.wording import NOT_EVALUATED, WRONG_LEVEL, unknown_evaluators, wording_flaws
 from supportable.errors import Place

@@ -1,7 +1,5 @@
 """Support gaps between all parties' policies are found from the packs, and each witness reproduces its gap."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Typical systems: how many are decided, that public questions are answered as the vendors answer, and what the table says."""
 
-from __future__ import annotations
-
 import json
 import shutil
 

@@ -1,7 +1,5 @@
 """endoflife.date moved Debian's ends to other columns. The replies here are reconstructed; no live one was seen."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Importing builds from the lists of dbatools and Microsoft. The builds here are invented."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

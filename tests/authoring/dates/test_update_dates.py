@@ -1,7 +1,5 @@
 """`policy update --dates`, with invented releases. Replies follow api_v1/openapi.yml 1.2.1 of endoflife.date, commit a70eca337600."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Signed feeds: packs signed by a trusted key are installed, anything else is refused, and an interruption loses nothing."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import threading

@@ -1,7 +1,5 @@
 """Catalogues: the pack matches the list, near matches are refused, and mistakes are reported with their location."""
 
-from __future__ import annotations
-
 import csv
 import json
 import shutil

@@ -1,7 +1,5 @@
 """Importing life-cycle dates: every input format, all errors reported at once, and a working pack."""
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """The history of a life-cycle file: when each date was first published, and detecting changed dates."""
 
-from __future__ import annotations
-
 import pytest
 
 from authoring.sources.test_freshness import git

@@ -1,7 +1,5 @@
 """The recipe "Add a life cycle" in CONTRIBUTING.md works when it is followed, and its mistakes get a message."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

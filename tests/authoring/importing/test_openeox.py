@@ -1,7 +1,5 @@
 """OpenEoX Core documents: exports can be imported again, and errors are reported."""
 
-from __future__ import annotations
-
 import json
 from datetime import date
 

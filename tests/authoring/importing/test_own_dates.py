@@ -1,7 +1,5 @@
 """`policy import-dates` makes a pack from a user's table, or from the endoflife.date file of an application that is not built in."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

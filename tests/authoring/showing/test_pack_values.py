@@ -1,7 +1,5 @@
 """Exporting a pack for programs and auditors: every rule and table row, as JSON and as HTML."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Which edits of a text need a person, and which do not."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 import pytest

@@ -1,7 +1,5 @@
 """`policy freshness --fetch`, `--saved` and `--accept`, against a site on loopback."""
 
-from __future__ import annotations
-
 import json
 import os
 import socket

@@ -1,7 +1,5 @@
 """Detecting changes to cited documents, using small repositories that the tests create."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """The cases of a document: `policy lint` runs them, and a rule counts as tested only if a case makes it fail."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

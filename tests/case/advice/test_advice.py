@@ -1,7 +1,5 @@
 """`case advise`, and the same advice from the library and from `ask`."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Advice names only what was meant, decides what a text covers, and offers the vendor's smaller steps. The results are model-labelled."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A yes-or-no question about a support procedure begins with its answer."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

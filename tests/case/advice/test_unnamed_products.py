@@ -1,7 +1,5 @@
 """No reply tells support that a customer runs cluster software of which only the maker was named."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

@@ -1,7 +1,5 @@
 """Cases about any third party: each component is tracked separately, and the provider still supports its own product."""
 
-from __future__ import annotations
-
 import json
 import zipfile
 

@@ -1,7 +1,5 @@
 """A case reads the policies that it needs, and each of them once."""
 
-from __future__ import annotations
-
 from collections import Counter
 from pathlib import Path
 

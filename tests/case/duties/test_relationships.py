@@ -1,7 +1,5 @@
 """Support contracts are active, expired, missing or unknown."""
 
-from __future__ import annotations
-
 import pytest
 
 from judgements import pack

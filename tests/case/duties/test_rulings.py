@@ -1,7 +1,5 @@
 """The rulings and findings of a case, on tables of plain records. No pack is loaded."""
 
-from __future__ import annotations
-
 import pytest
 
 import strategies

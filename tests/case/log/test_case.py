@@ -1,7 +1,5 @@
 """A case and its log: which entries take effect, in which order, and which actions breach the policy."""
 
-from __future__ import annotations
-
 from itertools import permutations
 
 import pytest

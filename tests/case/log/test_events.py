@@ -1,7 +1,5 @@
 """The log of a case is tamper-evident: every change, removal and insertion is detected."""
 
-from __future__ import annotations
-
 import math
 from hashlib import sha256
 

@@ -1,7 +1,5 @@
 """A mail from support gives the same facts in every form, only proposes a demand, and is never trusted."""
 
-from __future__ import annotations
-
 import json
 import random
 import sys

@@ -1,7 +1,5 @@
 """The pages about cases are self-contained, escape everything, and contain the same data as the JSON reports."""
 
-from __future__ import annotations
-
 import base64
 import hashlib
 import json

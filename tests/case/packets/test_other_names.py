@@ -1,7 +1,5 @@
 """No name that a key of a deployment file or other evidence gives reaches a packet, whether or not a rule reads it."""
 
-from __future__ import annotations
-
 import json
 import zipfile
 

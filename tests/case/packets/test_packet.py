@@ -1,7 +1,5 @@
 """Packets through the real command: reproducible, anonymised, and written atomically."""
 
-from __future__ import annotations
-
 import json
 import re
 import resource

@@ -1,7 +1,5 @@
 """Redacted facts give the same verdict as the original ones, and contain no identifying names."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import example, given, settings
 from hypothesis import strategies as st

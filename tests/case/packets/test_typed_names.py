@@ -1,7 +1,5 @@
 """A packet hides the hosts, addresses, phone numbers and passwords that people typed, and keeps what the vendor needs."""
 
-from __future__ import annotations
-
 import os
 import re
 import zipfile

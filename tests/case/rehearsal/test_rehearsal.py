@@ -1,7 +1,5 @@
 """Exhaustively explores the paths that KB 810986 allows: what can never happen, and that every case can be closed."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """The worst outcomes of a rehearsal, with and without the customer's duties fulfilled, and the stages of its diagram."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from pathlib import Path
 

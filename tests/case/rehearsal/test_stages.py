@@ -1,7 +1,5 @@
 """The diagram of a rehearsal shows exactly the possible transitions, is legible, and is valid in Mermaid."""
 
-from __future__ import annotations
-
 import re
 from itertools import combinations
 from pathlib import Path

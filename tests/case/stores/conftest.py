@@ -1,7 +1,5 @@
 """The case stores for the tests. Each test runs on both, with its own location."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from pathlib import Path
 

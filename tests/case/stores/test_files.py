@@ -1,7 +1,5 @@
 """An exported case is imported completely, and a modified one is refused."""
 
-from __future__ import annotations
-
 import json
 from hashlib import sha256
 from random import Random

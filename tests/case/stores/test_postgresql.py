@@ -1,7 +1,5 @@
 """The PostgreSQL store with lost connections, wrong addresses, and passwords that must stay secret."""
 
-from __future__ import annotations
-
 import socket
 import subprocess
 import sys

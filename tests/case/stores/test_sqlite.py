@@ -1,7 +1,5 @@
 """The SQLite store with missing permissions, damage, full disks, and files that are not stores."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sqlite3

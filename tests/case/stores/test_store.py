@@ -1,7 +1,5 @@
 """The behaviour of every case store, on SQLite and on PostgreSQL."""
 
-from __future__ import annotations
-
 import sqlite3
 import subprocess
 import sys

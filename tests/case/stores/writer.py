@@ -3,8 +3,6 @@
 After a conflict with another writer, it prints `conflict` and retries. If APPENDS is 0, it runs indefinitely.
 """
 
-from __future__ import annotations
-
 import sys
 from itertools import count
 

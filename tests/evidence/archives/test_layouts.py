@@ -1,7 +1,5 @@
 """A support archive gives its present state, however it is packed and whatever else it holds."""
 
-from __future__ import annotations
-
 import posixpath
 import random
 

@@ -1,7 +1,5 @@
 """Logs of any size do not hide the configuration, and bombs and damage are stopped and named."""
 
-from __future__ import annotations
-
 import gzip
 import random
 import tarfile

@@ -1,7 +1,5 @@
 """Bundles are written atomically, in three equivalent formats, and never overwrite anything."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

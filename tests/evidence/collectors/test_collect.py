@@ -1,7 +1,5 @@
 """`supportable collect`, and reading its bundles: the facts, missing items and modified files."""
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

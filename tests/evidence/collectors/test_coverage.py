@@ -1,7 +1,5 @@
 """What the Linux collectors gather is read, what is read is gathered, and little is left to assume."""
 
-from __future__ import annotations
-
 from fnmatch import fnmatch
 
 import pytest

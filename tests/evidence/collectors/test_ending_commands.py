@@ -1,7 +1,5 @@
 """However a command is ended, it gets time to release its locks, as `rpm` must; one that refuses is killed."""
 
-from __future__ import annotations
-
 import os
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """Each fact that the Linux collectors gather beyond the cluster's configuration changes the answer for a mock cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """Running the collector's commands: successes, failures and time-outs, and that all commands are read-only."""
 
-from __future__ import annotations
-
 import os
 import re
 import time

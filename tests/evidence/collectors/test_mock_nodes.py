@@ -1,7 +1,5 @@
 """Runs the collector on seven kinds of mock cluster, then `check`: the facts found, the remaining questions, and redaction."""
 
-from __future__ import annotations
-
 import os
 import subprocess
 import tempfile

@@ -1,7 +1,5 @@
 """`collect`, then `check`, on real clusters of Patroni with PostgreSQL and of MariaDB with Galera."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 
@@ -66,7 +64,7 @@ def test_a_real_cluster_is_known_from_its_bundles(start, expected, query, comman
             assert {field: deployment.values.get(field) for field in facts} == facts
             assert deployment.listing("nodes").complete and len(deployment.listing("nodes").items) == len(nodes)
         for collection in (plain, *logged_in, *by_script):
-            assert collection.cluster and not collection.manifest.ended("failed", "timed-out")
+            assert collection.cluster and not collection.manifest.with_outcome("failed", "timed-out")
             assert (f"commands/{query}.txt" in [entry.name for entry in collection.manifest.collected_items]) == (collection is not plain)
             assert not [word for word in PASSWORD.split() if word in everything_in(collection)]
         answer = json_answer("check", *places, "--as-of", DAY)

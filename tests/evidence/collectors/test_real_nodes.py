@@ -1,7 +1,5 @@
 """Collecting on the nodes of a real three-node cluster, while fencing is switched, a node is cut off, and a node dies."""
 
-from __future__ import annotations
-
 import re
 import shutil
 import time

@@ -1,7 +1,5 @@
 """Redaction removes every secret and no fact."""
 
-from __future__ import annotations
-
 import random
 import re
 from functools import partial

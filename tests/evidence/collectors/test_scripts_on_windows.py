@@ -1,7 +1,5 @@
 """The commands of `collect --script --windows`, run under PowerShell 7 with the mocks for the cmdlets, and pasted into `check`."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """The settings that are collected from configuration files that can contain passwords."""
 
-from __future__ import annotations
-
 import pytest
 
 from shell_collecting import SHELLS, run_awk

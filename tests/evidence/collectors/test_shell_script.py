@@ -1,7 +1,5 @@
 """The script of `collect --shell` writes the same bundle as the Python collector, in dash, bash and BusyBox."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """The designs of `mock_estates.ps1`, collected under PowerShell 7 and judged."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

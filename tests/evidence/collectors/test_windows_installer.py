@@ -4,8 +4,6 @@ The task's states follow Get-ScheduledTask.md in MicrosoftDocs/windows-powershel
 TaskSchd/registeredtask.md in MicrosoftDocs/win32; Get-SimpleSchTasks.ps1 in brianary/scripts reads both from `Get-ScheduledTaskInfo`.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 

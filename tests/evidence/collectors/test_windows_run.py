@@ -27,8 +27,6 @@ This shows the script's own logic and PowerShell's serialisation, not Windows Po
 The texts of errors are invented; nothing depends on them.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

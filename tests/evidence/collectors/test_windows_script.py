@@ -1,7 +1,5 @@
 """Parses the PowerShell script to show that it is read-only. `test_windows_run.py` runs it."""
 
-from __future__ import annotations
-
 import hashlib
 import io
 import json

@@ -1,7 +1,5 @@
 """A deployment file that counts the nodes speaks of those that other files name."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A server's option files are read together, and the value that the server would use is judged."""
 
-from __future__ import annotations
-
 import subprocess
 from itertools import permutations
 

@@ -1,7 +1,5 @@
 """The application is detected from resource agents, resource types and packages, but only if they identify it."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.evidence.concluding.hints import resolve_hints

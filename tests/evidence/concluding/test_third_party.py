@@ -1,7 +1,5 @@
 """Third-party software in package lists, module lists and filter drivers: what is found, and what it does to the answer."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.advisor import Advisor

@@ -1,7 +1,5 @@
 """Resources, features, services and settings of Windows reach the rules about them, and ordinary ones change no answer."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.advisor import Advisor

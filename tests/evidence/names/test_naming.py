@@ -1,7 +1,5 @@
 """Values are displayed by their usual names, never by identifiers."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

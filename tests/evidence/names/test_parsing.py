@@ -1,7 +1,5 @@
 """Typed names are recognised in any spelling, with all the fields they mention, and nothing is guessed."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

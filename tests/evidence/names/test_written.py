@@ -1,7 +1,5 @@
 """A written value sets its own field and what that implies, and the rest of it is never dropped."""
 
-from __future__ import annotations
-
 import random
 
 import pytest

@@ -1,7 +1,5 @@
 """The encoding in which evidence was saved changes nothing, and a file that is cut or is no text is reported."""
 
-from __future__ import annotations
-
 import codecs
 
 import pytest

@@ -1,7 +1,5 @@
 """The relevant parts of oversized input are still read."""
 
-from __future__ import annotations
-
 import io
 import tarfile
 import zipfile

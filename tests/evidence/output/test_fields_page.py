@@ -1,7 +1,5 @@
 """Searching the field catalogue."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.errors import UsageError

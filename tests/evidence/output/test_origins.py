@@ -1,7 +1,5 @@
 """The origins of a field, as `facts --why` reports them, for any observations."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

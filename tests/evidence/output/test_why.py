@@ -1,7 +1,5 @@
 """`supportable facts --why`: a value's source, how it was mapped, why it is unknown, and how to find it."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

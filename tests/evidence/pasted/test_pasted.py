@@ -1,7 +1,5 @@
 """Command output as it appears in forum threads and manuals."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Output as people post it gives the facts and the answers in `inputs/posted-outputs/expected.yaml`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Tests the readers on pasted texts, using the expected facts stored with them."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

@@ -1,7 +1,5 @@
 """Text that terminals, mail programs and web pages add is removed before reading, and line numbers are preserved."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

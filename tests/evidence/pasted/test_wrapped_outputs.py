@@ -1,7 +1,5 @@
 """Output from several machines, behind `#` or on one line gives its facts on the right machine, or a reason, and never another fact."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

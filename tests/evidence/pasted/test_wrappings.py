@@ -1,7 +1,5 @@
 """What pasting does to the facts of every format, as recorded in `wrappings.md`; `UPDATE_GOLDEN=1` regenerates that."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A reader reports "none", a count or a complete list only from text that it recognised completely."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterator
 

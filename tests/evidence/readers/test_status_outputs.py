@@ -1,7 +1,5 @@
 """The status of Oracle's resources, of DRBD, of a quorum device and of corosync's members."""
 
-from __future__ import annotations
-
 import pytest
 
 from evidence_samples import CRSCTL, DRBD_STATUS, PROC_DRBD, QDEVICE

@@ -1,7 +1,5 @@
 """One cluster, as printed by each major version of its tools, always gives the same facts."""
 
-from __future__ import annotations
-
 import pytest
 
 from reading import table

@@ -1,7 +1,5 @@
 """Configurations of a fleet: rows with the same relevant facts share one plan."""
 
-from __future__ import annotations
-
 from arrow_tables import table_of
 from fleet_samples import a_fleet, a_pack, for_samples, in_turn
 from fleets import every_construct

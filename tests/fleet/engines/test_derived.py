@@ -1,7 +1,5 @@
 """Deriving facts for a fleet, a column at a time, gives the same result as for one deployment."""
 
-from __future__ import annotations
-
 from functools import cache
 from itertools import product
 from random import Random

@@ -1,7 +1,5 @@
 """The SQL for a joined pack gives the same masks as the lookup tables."""
 
-from __future__ import annotations
-
 import numpy as np
 import pyarrow as pa
 import pytest

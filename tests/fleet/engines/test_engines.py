@@ -1,7 +1,5 @@
 """One fleet, three engines: the same rows and the same summary, through the real command and with a session of the caller."""
 
-from __future__ import annotations
-
 import csv
 import json
 import os

@@ -1,7 +1,5 @@
 """The deciding facts found per pattern are the same as those found by a search for each row."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import numpy as np

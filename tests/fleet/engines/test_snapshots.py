@@ -1,7 +1,5 @@
 """One pass over a joined pack equals evaluating each moment separately, and every change is caused by a clause."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from random import Random
 

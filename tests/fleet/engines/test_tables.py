@@ -1,7 +1,5 @@
 """The tables of class codes give every row what the compiled and the reference evaluator give its deployment."""
 
-from __future__ import annotations
-
 import pickle
 from functools import cache
 from random import Random

@@ -1,7 +1,5 @@
 """Invalid `--cost` files are refused when they are read."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

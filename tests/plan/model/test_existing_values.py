@@ -1,7 +1,5 @@
 """Plans lead only to combinations of values that exist according to life cycles and documentation."""
 
-from __future__ import annotations
-
 from itertools import product
 
 import pytest

@@ -1,7 +1,5 @@
 """A step is a checklist in the order of the work, and the short plan has what is to do now."""
 
-from __future__ import annotations
-
 import json
 from functools import cache
 

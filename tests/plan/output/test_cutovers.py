@@ -1,7 +1,5 @@
 """A move says how the data and the clients get there, and what becomes of the old nodes. Work on each node says what to wait for."""
 
-from __future__ import annotations
-
 from functools import cache
 
 import pytest

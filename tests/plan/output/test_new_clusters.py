@@ -1,7 +1,5 @@
 """The step that builds a cluster says what its vendor requires, also if a later step moves the application."""
 
-from __future__ import annotations
-
 import json
 from functools import cache
 

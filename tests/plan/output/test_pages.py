@@ -1,7 +1,5 @@
 """A plan and its rollout in every format: nothing is lost, evidence never becomes markup, and the calendar can be parsed."""
 
-from __future__ import annotations
-
 import copy
 import html
 import json

@@ -1,7 +1,5 @@
 """Steps warn of what their target release breaks, and say whether there is a way back."""
 
-from __future__ import annotations
-
 import json
 import re
 

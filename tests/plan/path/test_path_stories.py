@@ -1,7 +1,5 @@
 """Rollouts for realistic scenarios with the built-in packs: the planner chooses the target, and the order follows the documents."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from pathlib import Path as Folder
 

@@ -1,7 +1,5 @@
 """Every state of a rollout is evaluated, rollouts are short, and steps below the level are reported with their cause."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import HealthCheck, assume, given, settings
 from hypothesis import strategies as st

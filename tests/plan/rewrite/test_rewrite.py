@@ -1,7 +1,5 @@
 """Rewriting deployment files: the requested changes are made, and nothing else changes."""
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

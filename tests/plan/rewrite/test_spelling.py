@@ -1,7 +1,5 @@
 """A fact gets its new value however the file spells it, and every other fact stays."""
 
-from __future__ import annotations
-
 from itertools import product
 
 import pytest

@@ -1,7 +1,5 @@
 """Plans for systems drawn from the catalogue: they stay supported, change only what is wrong, and assume usual values."""
 
-from __future__ import annotations
-
 from functools import cache
 from random import Random
 

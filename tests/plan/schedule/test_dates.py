@@ -1,7 +1,5 @@
 """The packs of later dates match `select`, and only a stated release gives a plan a deadline."""
 
-from __future__ import annotations
-
 from shipped import shipped_packs
 from supportable.answer.assuming.defaults import ASSUMED
 from supportable.facts.assembly import assemble

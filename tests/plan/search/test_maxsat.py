@@ -1,7 +1,5 @@
 """Compares MaxSAT with the planner's search on the built-in policies: proven results have the same cost."""
 
-from __future__ import annotations
-
 from collections import Counter
 from itertools import islice
 

@@ -1,7 +1,5 @@
 """Compares the planner with exhaustive search: the cheapest change, the smallest blocking set, all alternatives, and MaxSAT."""
 
-from __future__ import annotations
-
 from functools import cached_property
 from itertools import chain, combinations, product
 from random import Random

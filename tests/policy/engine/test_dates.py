@@ -1,7 +1,5 @@
 """The dates of documents, clauses and rows determine what applies when."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

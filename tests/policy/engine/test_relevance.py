@@ -1,7 +1,5 @@
 """Pack heads (cached summaries): a pack is skipped only if it does not apply, and the report is the same either way."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Runs every case in `spec/` with every evaluator."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """The parsers and the pack schema agree on the keys of pack files."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """A pack can define its own products and fields. Each test runs in a separate process, because the catalogue only grows."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import subprocess

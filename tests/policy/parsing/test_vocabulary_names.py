@@ -1,7 +1,5 @@
 """Names, values, collection methods and synonyms in vocabularies. Parsing does not alter the catalogue, so these share a process."""
 
-from __future__ import annotations
-
 import pickle
 import re
 from pathlib import Path

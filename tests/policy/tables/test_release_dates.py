@@ -1,7 +1,5 @@
 """One entry holds a release's dates, and tables take their rows from it."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

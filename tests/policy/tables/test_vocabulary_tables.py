@@ -1,7 +1,5 @@
 """The tables of a vocabulary: mistakes are reported with their line, and a user's entries count like the shipped ones."""
 
-from __future__ import annotations
-
 import json
 import pickle
 import re

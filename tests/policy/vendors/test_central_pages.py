@@ -1,7 +1,5 @@
 """The pages that matter most are evaluated, and the stated scope names every pack."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 from shipped import shipped_packs

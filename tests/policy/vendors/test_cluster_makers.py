@@ -1,7 +1,5 @@
 """Third-party cluster software is judged by its maker's documents. The labels are model-labelled, from those documents."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

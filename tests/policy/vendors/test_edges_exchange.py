@@ -1,7 +1,5 @@
 """Exchange and Oracle deployments whose answer once differed from the vendor's document."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

@@ -1,7 +1,5 @@
 """Exchange deployments just outside the scope or the exception of a rule."""
 
-from __future__ import annotations
-
 from supportable import Advisor
 
 TODAY = "2026-12-26"

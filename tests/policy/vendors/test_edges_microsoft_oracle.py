@@ -1,7 +1,5 @@
 """Microsoft and Oracle deployments for which a requirement once gave another answer than the document."""
 
-from __future__ import annotations
-
 from supportable import Advisor
 
 ADVISOR = Advisor()

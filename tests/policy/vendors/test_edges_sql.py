@@ -1,7 +1,5 @@
 """Answers about SQL Server, and about SAP in Azure, each as Microsoft's document gives it."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor, read_files

@@ -1,7 +1,5 @@
 """Topic rules of Microsoft, Broadcom and SUSE that once gave another status than the wording of their documents."""
 
-from __future__ import annotations
-
 from supportable import Advisor
 
 DAY = "2026-12-26"

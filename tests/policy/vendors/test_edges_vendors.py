@@ -1,7 +1,5 @@
 """Answers by the packs of cluster vendors and community projects, each as its document gives it."""
 
-from __future__ import annotations
-
 from supportable import Advisor
 from supportable.evidence.read import read_files
 

@@ -1,7 +1,5 @@
 """Deployments for which a rule of Microsoft's failover clusters or of vSphere once gave another status than its document."""
 
-from __future__ import annotations
-
 from supportable import Advisor
 
 DAY = "2026-12-26"

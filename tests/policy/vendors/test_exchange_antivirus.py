@@ -1,7 +1,5 @@
 """Microsoft withdrew four antivirus exclusions for Exchange, because they can hide web shells."""
 
-from __future__ import annotations
-
 
 def test_the_reply_names_the_withdrawn_exclusions_and_links_to_the_current_list(command):
     """The copy that was read still lists them."""

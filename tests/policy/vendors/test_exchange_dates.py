@@ -1,7 +1,5 @@
 """Exchange on past dates: no answer relies on a release or an update that did not exist yet."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor

@@ -1,7 +1,5 @@
 """Checks the pack against an independent transcription of the published Exchange supportability matrix."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

@@ -1,7 +1,5 @@
 """Every supported version of Exchange had a cluster that passes the documents: no table excludes later versions."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

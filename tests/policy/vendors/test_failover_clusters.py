@@ -1,7 +1,5 @@
 """Windows failover clusters: every application is covered by documents and is subject to the general rules."""
 
-from __future__ import annotations
-
 from itertools import combinations
 
 import pytest

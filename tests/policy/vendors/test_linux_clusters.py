@@ -1,7 +1,5 @@
 """RHEL and SLES clusters: the effect of changing one fact of a typical cluster, on every release."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import pytest

@@ -1,7 +1,5 @@
 """Checks the packs against an independent transcription of Microsoft's tables of operating systems for SQL Server."""
 
-from __future__ import annotations
-
 import pytest
 
 from shipped import shipped_packs

@@ -1,7 +1,5 @@
 """The Windows life cycle with any application: every release has an end date, and expires with its last service pack."""
 
-from __future__ import annotations
-
 from datetime import date, timedelta
 
 import pytest

@@ -4,8 +4,6 @@ For a RHEL cluster with Pacemaker, one is "the machines are physical". Each come
 rules that would be undecided without it. A default that is "as required" has no usual value: any acceptable one is assumed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from enum import IntEnum

@@ -5,8 +5,6 @@ node. With SQL Server 2022 on one node and SQL Server 2016 on the other, the clu
 A level is the release or one of its updates; a service pack is finer than its release.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 
 from supportable.answer.assuming.defaults import is_assumed

@@ -6,8 +6,6 @@ Packs express this as statements that apply to the non-existent numbers. A requi
 deployment that states no update.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from functools import partial
 

@@ -3,8 +3,6 @@
 A rebuild of RHEL does not count as RHEL. A name that is merely unrecognised may be a typo, so it is asked for again instead.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

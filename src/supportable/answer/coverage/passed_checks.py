@@ -1,7 +1,5 @@
 """Words the required questions that were answered with yes, each attributed to the clause that says so."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 

@@ -80,7 +80,7 @@ class RuleContext(NamedTuple):
             outcomes = [outcome for outcome in outcomes if not outcome.dated_edition] + edition_outcomes
         return with_edition_ends(outcomes, edition_outcomes)
 
-    def with_deployment(self, deployment: Deployment) -> "RuleContext":
+    def with_deployment(self, deployment: Deployment) -> RuleContext:
         """Return the context of the same vendors and packs for other facts."""
         return self._replace(known=with_derived(deployment))
 

@@ -3,12 +3,10 @@
 A result is cached under the facts of the fields that its clause reads, so a cached function must not read any other field.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Iterable, Sequence
 from functools import cached_property
 from operator import itemgetter
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.deployment import Deployment
@@ -25,7 +23,6 @@ RESULTS_MAX = 30_000
 ASSESSMENTS_MAX = 500
 """The number of whole assessments at which it is full too."""
 
-Result = TypeVar("Result")
 _NOT_CACHED = object()
 _NODE_COUNT = "nodes.(count)"
 """A pseudo-field for the number of nodes, which few clauses read."""
@@ -41,7 +38,7 @@ class SharedCache:
         self.results: dict[Hashable, Any] = {}
         self.assessments: dict[Hashable, Any] = {}
 
-    def get_or_compute(self, key: Hashable, work: Callable[[], Result]) -> Result:
+    def get_or_compute[Result](self, key: Hashable, work: Callable[[], Result]) -> Result:
         result: Result = self.results.get(key, _NOT_CACHED)
         if result is _NOT_CACHED:
             result = self.results[key] = work()
@@ -122,7 +119,7 @@ class Evaluator:
             return applies, Evaluation(TRUE, ())
         return applies, explainer.evaluate(outcome.clause.requires)
 
-    def compute_cached(self, outcome: ClauseOutcome, work: Callable[[ClauseOutcome, Evaluator], Result]) -> Result:
+    def compute_cached[Result](self, outcome: ClauseOutcome, work: Callable[[ClauseOutcome, Evaluator], Result]) -> Result:
         """Return `work` for a clause, cached by the facts that the clause reads."""
         if self._cache is None:
             return work(outcome, self)
@@ -132,7 +129,7 @@ class Evaluator:
             result = self._cache.results[key] = work(outcome, self)
         return result
 
-    def word_cached(self, outcome: ClauseOutcome, task: Hashable, *, work: Callable[[], Result]) -> Result:
+    def word_cached[Result](self, outcome: ClauseOutcome, task: Hashable, *, work: Callable[[], Result]) -> Result:
         """Return text about a clause, cached by the facts that it reads and that its sentences mention.
 
         Unnamed nodes that agree in these facts count as one, because they produce the same text.
@@ -165,7 +162,7 @@ class Evaluator:
             self._ids_by_node_field[field] = [ids_by_facts.setdefault(_as_tuple(fact), len(ids_by_facts)) for fact in facts]
         return self._ids_by_node_field[field]
 
-    def get_or_compute(self, task: Hashable, outcomes: Iterable[ClauseOutcome], *, work: Callable[[], Result]) -> Result:
+    def get_or_compute[Result](self, task: Hashable, outcomes: Iterable[ClauseOutcome], *, work: Callable[[], Result]) -> Result:
         """Return the result of a task, cached by the facts that these clauses read."""
         cache = self._cache
         if cache is None:

@@ -3,8 +3,6 @@
 Iterating over the collapsed listing yields one node of each kind, but its length stays the full count, so node limits still work.
 """
 
-from __future__ import annotations
-
 from supportable.facts.collapsed_nodes import CollapsedNodes
 from supportable.facts.deployment import Deployment, Item, derive
 from supportable.policy.engine.compile import Listings, listings_of

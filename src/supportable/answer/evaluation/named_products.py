@@ -1,7 +1,5 @@
 """Tells whether a rule names a product, and whether passing the rule shows that the product is supported."""
 
-from __future__ import annotations
-
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.facts.conditions import All, Any, Condition, Every, InMatrix, Is, Matrix, Order, Some, holds
 from supportable.facts.deployment import Values

@@ -5,8 +5,6 @@ the application's release runs on the operating system. A clause answers a quest
 that reads its fields.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
 

@@ -5,8 +5,6 @@ For RHEL 7, the fix becomes "Move to a supported release, such as RHEL 10", foll
 The check of a single system goes on to other releases (`answer/due_releases.py`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.answer.evaluation.context import RuleContext

@@ -5,8 +5,6 @@ For "Windows Server 2022" alone, the answer leads with its end of support, 14 Oc
 The status does not change: a supported release says nothing about a cluster, so the text always states what is unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 
 from supportable.answer.caveats import EndKind, LoneMachine

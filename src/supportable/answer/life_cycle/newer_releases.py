@@ -4,8 +4,6 @@
 A release that no pack knows may be left in the unread words, or be read as a plain number, so both are searched.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.answer.problems.sentences import point_release_name

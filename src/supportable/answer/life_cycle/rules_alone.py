@@ -1,7 +1,5 @@
 """Evaluates the life-cycle rules alone. They need no cluster software, so they also serve a system that is not identified."""
 
-from __future__ import annotations
-
 from supportable.answer.assuming.consistent_defaults import apply_defaults
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.evaluator import EvaluatedRules

@@ -4,8 +4,6 @@ A kind is a group of nodes that are alike (`kinds.py`). The rules run once for t
 all nodes were like it, so the same rule may fail several times.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterator, Sequence
 
 from supportable.answer.assuming.oldest_node import has_own_version

@@ -4,8 +4,6 @@ Besides upgrading the node `old`, the fix then says: "If old is being replaced, 
 what a rolling upgrade changes: the application or the operating system.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.evaluation.identical_nodes import with_derived

@@ -1,7 +1,5 @@
 """Sorts the nodes of a cluster into kinds, by their application, operating system, platform and purchases."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Decides, by each kind of node, the rules that stay undecided for a cluster whose nodes differ, and adds what each kind leaves open."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults

@@ -1,7 +1,5 @@
 """Finds the age and the origin of the data that an answer uses."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.answer import PolicyDataAge

@@ -5,8 +5,6 @@ a manifest, or a vendor's support archive. Their unread files are sorted by caus
 and "Too large to read: ha.txt." Files that no report accounts for are "other" files.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from supportable.answer.assuming.missing_nodes import list_undescribed_nodes

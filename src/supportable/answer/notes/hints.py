@@ -4,8 +4,6 @@ A hint is what follows "To find out:" in an answer, such as "Run `cat /etc/os-re
 of such a command; `read_by` names those that have had their input already.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.answer.coverage.other_systems import find_system_without_release

@@ -4,8 +4,6 @@ The guess is not a fact, because rebuilds of a distribution ship the same builds
 follow.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.evidence.names import name_of

@@ -5,8 +5,6 @@ names "a Proxmox statement on guest clusters". A missing document is listed only
 deployment is not enough. A "silent" clause is one that stays undecided whatever becomes known.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from supportable.answer.evaluation.outcomes import ClauseOutcome

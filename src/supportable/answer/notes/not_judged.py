@@ -6,8 +6,6 @@ gets "Unchecked  BitLocker."
 A rule (clause) also counts as reading the facts from which its own were derived. A topic is a named feature, such as `uses.vm-snapshots`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.assuming.oldest_node import has_own_version

@@ -3,8 +3,6 @@
 An older revision of the same document is not a conflict. A statement conflicts only with clauses that the answer cites.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults, assumed_fields

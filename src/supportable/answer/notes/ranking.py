@@ -4,8 +4,6 @@ Whether an extension was bought decides the status of an ended release, so that 
 for. `ranked_questions` has the whole order.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Writes one line for each third-party component on what a vendor's support will and will not do about it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.evaluation.outcomes import ClauseOutcome

@@ -1,7 +1,5 @@
 """Writes the note on how far a vendor would help if an unrecognised product name, such as "Acme", is third-party cluster software."""
 
-from __future__ import annotations
-
 from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.notes.third_party import component_notes
 from supportable.answer.parts import ComponentNote

@@ -1,7 +1,5 @@
 """Puts the notes on an answer's evidence into sentences, for every format."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.answer import Answer

@@ -1,7 +1,5 @@
 """Words the faults of a running cluster: once by name, and again before each fix that they make dangerous."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.caveats import ClusterState

@@ -1,7 +1,5 @@
 """Lays out the long answer as text. `sections.py` decides what it says."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.answer import Answer

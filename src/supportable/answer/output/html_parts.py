@@ -1,7 +1,5 @@
 """What `answer.html.jinja` needs, in a report, in the console and on the page alike."""
 
-from __future__ import annotations
-
 from supportable.answer.answer import Answer
 from supportable.answer.output import entries
 from supportable.answer.output.rule_text import TEMPLATE_NAMES

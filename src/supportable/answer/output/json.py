@@ -3,8 +3,6 @@
 "Plain" values are those that `json.dumps` takes. All keys are written out, so renaming a field does not change the output.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Lays out the parts that the short and the full text of an answer share: heading, entries and problems."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.answer import Answer

@@ -1,7 +1,5 @@
 """Words a cluster in the middle of a rolling upgrade: who runs what, for how long that is allowed, and what is left to do."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.answer import Answer

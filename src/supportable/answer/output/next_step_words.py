@@ -5,8 +5,6 @@ beyond the end. It is urgent if the end is too near for the move: two weeks befo
 "Arrange Extended Security Updates for ... A move is unlikely to be finished by 12 January 2027."
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.answer import Answer

@@ -4,8 +4,6 @@
 the full answer or a system's row in a list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.caveats import End, EndedFixes, EndKind, LoneMachine, NonMemberServers, PossibleEdition, SupersededUpdate

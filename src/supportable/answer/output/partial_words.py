@@ -1,7 +1,5 @@
 """Words what only some of the rules say, such as all but the life cycles, so that it cannot be mistaken for support today."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -1,7 +1,5 @@
 """Writes the headline of a decision that is about one point, such as an end date or a limit on nodes, or about systems that differ."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.decision import Comparison, Decision, HeadlineSubject

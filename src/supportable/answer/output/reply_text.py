@@ -4,8 +4,6 @@ A question that gets no verdict is answered with the rules that a search found (
 A verdict may be followed by the rule that was asked about, and by checks that passed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 from supportable.answer.answer import Answer

@@ -7,8 +7,6 @@ share a move; their other targets make the second route. For a cluster of SQL Se
     Or upgrade in place, node by node: SQL Server 2022, then Windows Server 2019. That lasts until 9 January 2029.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

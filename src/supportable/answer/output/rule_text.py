@@ -1,7 +1,5 @@
 """Renders search results as text: a numbered list with stance, scope and source, or the steps of a support procedure."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 
 from supportable.answer.parts import Rule

@@ -1,7 +1,5 @@
 """Chooses, orders and words the sections of the long answer. Text and HTML only lay them out."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from typing import ClassVar, NamedTuple

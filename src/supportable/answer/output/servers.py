@@ -1,7 +1,5 @@
 """Builds a table of the facts in which a deployment's nodes differ."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.evidence.names import name_of

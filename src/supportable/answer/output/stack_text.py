@@ -1,7 +1,5 @@
 """Renders the stack, which is the table of a system's products with their statuses, as columns of text."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.output.rule_text import Paint, painter

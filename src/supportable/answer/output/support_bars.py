@@ -1,7 +1,5 @@
 """The bar of each product's remaining support, on one scale for all reports."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer

@@ -1,7 +1,5 @@
 """Renders the short answer: headline, stack, problems, the next step, what to confirm, what was unchecked and assumed, the reply."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.answer import Answer, describe_unchecked

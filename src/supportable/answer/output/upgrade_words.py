@@ -1,7 +1,5 @@
 """Writes the headline and the notes of the reply to a question about an upgrade."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.answer.headline_subjects import Route, Upgrade

@@ -4,8 +4,6 @@ A problem is identified by its rule and the facts that break it. Its text names 
 so may change although the problem stays.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.problem import Problem

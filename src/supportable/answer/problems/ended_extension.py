@@ -3,8 +3,6 @@
 For Solaris 10 with Extended Support, the day that matters is in 2027, and not the regular end in 2018.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.evaluation.outcomes import ClauseOutcome

@@ -4,8 +4,6 @@ Several clauses can forbid the same thing for different releases, such as a witn
 fail. Only the mildest of their levels is certain, and nothing is reported if each value fails because of a different fact.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.evaluation.context import RuleContext

@@ -78,7 +78,7 @@ class Failure(NamedTuple):
         """Whether the failure is certain, because no offer can lift it."""
         return self.offer_rule is None
 
-    def repeats(self, earlier: "Failure", changed: Collection[str]) -> bool:
+    def repeats(self, earlier: Failure, changed: Collection[str]) -> bool:
         """Return whether this is an earlier fault again, under the rule of another release: no worse, and not in a `changed` field."""
         fields = self.outcome.required
         is_same_fault = bool(fields) and fields == earlier.outcome.required

@@ -4,8 +4,6 @@ Fencing that is switched off on Debian is one. The answer warns of it, and its s
 vendors' rules only show why it matters: their fixes are for their own products, and are left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import partial
 

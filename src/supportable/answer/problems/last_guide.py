@@ -3,8 +3,6 @@
 What that guide forbids is a warning on a later release, and a plan does not count the upgrade as its fix. What it allows proves nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Words the failures that extended support or a waiver lifts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.evaluation.context import RuleContext

@@ -1,7 +1,5 @@
 """Turns the list of failures into the problems of an answer, first those that decide its status."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 

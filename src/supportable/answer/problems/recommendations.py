@@ -1,7 +1,5 @@
 """The notes of an answer: recommendations that are not followed, and lesser grades of full support. They never change the status."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from supportable.answer.evaluation.outcomes import ClauseOutcome

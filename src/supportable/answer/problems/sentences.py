@@ -3,8 +3,6 @@
 A clause's sentence is a template. `Placeholders` fills `{nodes.os.release}` with "RHEL 9", not "rhel-9", and `{end}` with a date.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Hashable, Iterable
 
 from supportable.answer.assuming.defaults import is_assumed

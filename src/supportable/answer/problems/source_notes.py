@@ -1,7 +1,5 @@
 """Writes a note if a failed rule is based on less than the vendor's own, complete document."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.policy.engine.clauses import Clause, Pack

@@ -4,8 +4,6 @@ No pack has a rule on `Tomcat 8.5`. Its end of support still needs one to cite, 
 other. `make_end_rule` makes that rule from the date's source. It is never evaluated.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property, lru_cache
 

@@ -1,7 +1,5 @@
 """Lists the end dates in the table of programs. Callers use them to compute answers only for the days on which these can change."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.programs.dates_in_use import table_in_use

@@ -9,11 +9,9 @@ A program that changes something has a row in the answer. This module judges the
 without dates.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import cached_property
-from typing import Generic, NamedTuple, Protocol, TypeVar
+from typing import NamedTuple, Protocol
 
 from supportable.answer.caveats import EndKind
 from supportable.answer.evaluation.context import RuleContext
@@ -48,13 +46,10 @@ class _Assessed(Protocol):
     def end_dates(self) -> tuple[EndDate, ...]: ...
 
 
-_Assessment = TypeVar("_Assessment", bound=_Assessed)
-
-
-class RuledProgram(JudgedProgram, Generic[_Assessment]):
+class RuledProgram[Assessment: _Assessed](JudgedProgram):
     """A program whose release a pack knows. `assessment` has what the rules say of a machine with only this program."""
 
-    def __init__(self, placed: placing.PlacedProgram, assessment: _Assessment) -> None:
+    def __init__(self, placed: placing.PlacedProgram, assessment: Assessment) -> None:
         super().__init__(placed.program, placed.field, placed.nodes, is_on_other_machine=placed.is_on_other_machine)
         self.assessment, self.names = assessment, placed.names
 
@@ -88,9 +83,9 @@ class RuledProgram(JudgedProgram, Generic[_Assessment]):
                 yield self.say_where(problem)
 
 
-def judge_ruled_programs(
-    programs: Sequence[Program], system: _Assessment, assess: Callable[[Deployment], _Assessment]
-) -> tuple[RuledProgram[_Assessment], ...]:
+def judge_ruled_programs[Assessment: _Assessed](
+    programs: Sequence[Program], system: Assessment, assess: Callable[[Deployment], Assessment]
+) -> tuple[RuledProgram[Assessment], ...]:
     """Return the programs that a pack knows, and the releases of the system's other machines that end before its own."""
     ruled_programs = [RuledProgram(placed, assess(placed.alone)) for placed in placing.place_applications(programs, system.stated)]
     for placed in placing.place_other_machines(system.stated):
@@ -100,7 +95,7 @@ def judge_ruled_programs(
     return tuple(ruled_programs)
 
 
-def _ends_before(other_machine: RuledProgram[_Assessment], system: _Assessment) -> bool:
+def _ends_before[Assessment: _Assessed](other_machine: RuledProgram[Assessment], system: Assessment) -> bool:
     """Return whether the release of another machine ends before that of the nodes. Otherwise it adds nothing to the answer."""
     if not other_machine.end_dates:
         return False

@@ -4,8 +4,6 @@
 - Red Hat's own PostgreSQL 13 stays the main application, with all its rules. Only its life cycle is Red Hat's.
 """
 
-from __future__ import annotations
-
 from supportable.answer.evaluation.context import ContextFor, RuleContext
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field

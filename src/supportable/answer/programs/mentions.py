@@ -4,8 +4,6 @@ The note `MySQL 8.0 for the shop` gives no fact. If MySQL 8.0 has ended or ends 
 mention costs nothing. That depends on the day, so it is decided here and not while the input is read.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.assessment import RuleEvaluation, assess

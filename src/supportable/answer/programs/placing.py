@@ -4,8 +4,6 @@ The SQL Server Express of a backup tool on an Exchange cluster is assessed on th
 that assessment, only its own end dates count, and the rules on its operating system: all else is the main application's business.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -6,8 +6,6 @@
 4. Otherwise it is undated. So is an installed package of a distribution for which we have no date.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.programs.dates_in_use import table_in_use

@@ -49,7 +49,7 @@ class Assumed(NamedTuple):
     """The outcomes on which the end dates and the status of each product are based."""
     end_dates: tuple[EndDate, ...]
     """Every end that lies ahead, the earliest first. An end that has passed is a failure."""
-    of_kinds: "Sequence[Assumed]" = ()
+    of_kinds: Sequence[Assumed] = ()
     """If the nodes differ: the same for each kind of node, as if all nodes were of that kind."""
 
 

@@ -1,7 +1,5 @@
 """Part of step 4: adds to the row of a product the day on which its support ended, such as 30 June 2024 for CentOS 7."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.assessment import RuleEvaluation

@@ -49,7 +49,7 @@ class Evaluated(NamedTuple):
     """The archives whose lost part could show any failure."""
     unsettled: Sequence[UnclearInput] = ()
     """The input that mentions a point without giving a fact."""
-    of_kinds: "Sequence[Evaluated]" = ()
+    of_kinds: Sequence[Evaluated] = ()
     """If the nodes differ: the same for each kind of node, as if all nodes were of that kind."""
 
     @property

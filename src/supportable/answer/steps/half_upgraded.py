@@ -4,8 +4,6 @@ If the node `old` runs Windows Server 2019 and `new` runs 2022, the cluster has 
 Windows Server 2022. The description also has the rules that allow this for a while, and the vendor's limits on it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.answer.assessment import RuleEvaluation, assess

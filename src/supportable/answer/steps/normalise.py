@@ -39,7 +39,7 @@ class Normalised(NamedTuple):
     """The software beside the main application. The deployment no longer has it."""
     accepted_words: tuple[ParsedPhrase, ...] = ()
     """The records of the `accepted` statements."""
-    main_package: "ProgramDates | None" = None
+    main_package: ProgramDates | None = None
     """The distribution's dates for the main application, if they count in place of the vendor's."""
 
     @property
@@ -47,7 +47,7 @@ class Normalised(NamedTuple):
         """The deployment with every node by name, and without defaults."""
         return self.filled.deployment
 
-    def as_if_all(self, kind: NodeKind) -> "Normalised":
+    def as_if_all(self, kind: NodeKind) -> Normalised:
         """Return the same cluster as if all its nodes were of this kind."""
         return Normalised(FilledNodes(kind.stated), kind.context, self.context_for)
 
@@ -110,9 +110,7 @@ def _may_name_program(phrase: ParsedPhrase) -> bool:
     return phrase.values == ((WORKLOAD_PRODUCT, "other"),) or (phrase.is_unread and phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE))
 
 
-def _choose_life_cycles(
-    stated: Deployment, programs: Sequence[Program], context_for: ContextFor
-) -> "tuple[ContextFor, ProgramDates | None]":
+def _choose_life_cycles(stated: Deployment, programs: Sequence[Program], context_for: ContextFor) -> tuple[ContextFor, ProgramDates | None]:
     """Return the contexts to use, and the distribution's dates for the main application if it is a package.
 
     The table of programs dates packages and appliances. Their contexts therefore lack the life cycles that would otherwise apply.

@@ -3,8 +3,6 @@
 `editions` are editions with extended support that the nodes may run. One that `lifts` a failed rule is worth a question.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.assessment import RuleEvaluation

@@ -3,8 +3,6 @@
 SQL Server 2017 on Windows Server 2022 is supported, and its expiry is 2027-10-12, the earlier of the two ends.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.assessment import RuleEvaluation

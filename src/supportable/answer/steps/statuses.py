@@ -46,7 +46,7 @@ class ProductStatuses(NamedTuple):
     """The application, cluster software or operating systems that no rule affirms."""
 
 
-def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assumed, doubts: "Sequence[Doubt]") -> ProductStatuses:
+def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assumed, doubts: Sequence[Doubt]) -> ProductStatuses:
     """Return a row for each product, and the questions and products that no rule covers."""
     context = normalised.context
     products = products_of(context.known, normalised.stated, context.involved, evaluated.unknown_products)
@@ -82,7 +82,7 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
 
 
 def _make_rows(
-    products: Sequence[StackProduct], normalised: Normalised, evaluated: Evaluated, assumed: Assumed, doubts: "Sequence[Doubt]"
+    products: Sequence[StackProduct], normalised: Normalised, evaluated: Evaluated, assumed: Assumed, doubts: Sequence[Doubt]
 ) -> tuple[StackRow, ...]:
     """Return each product's row, by the rules about it that passed, failed or wait for a fact."""
     context = normalised.context
@@ -108,7 +108,7 @@ def _make_rows(
     return tuple(doubted._replace(until=row.until) for doubted, row in zip(doubted_rows, rows, strict=True))
 
 
-def _list_doubted_rules(doubts: "Sequence[Doubt]", normalised: Normalised) -> list[ClauseOutcome]:
+def _list_doubted_rules(doubts: Sequence[Doubt], normalised: Normalised) -> list[ClauseOutcome]:
     """Return the rules that would fail if half-read words, such as "fencing is planned", mean what they might.
 
     An unknown name under a key, such as `storage: Acme`, is left out. It gives no reason to suspect one product, and so affects only

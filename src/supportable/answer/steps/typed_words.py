@@ -4,8 +4,6 @@ A deployment keeps each phrase that the user typed, with the fields that it gave
 so it is not understood. It also counts as undated software: an application that no pack knows.
 """
 
-from __future__ import annotations
-
 from supportable.answer.answer import TypedWords
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.parts import UnderstoodPhrase

@@ -8,8 +8,6 @@ Only these wordings count: "also runs", "a second instance of", and a list. A re
 `known_facts` is what is already known of the system, for example from files.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

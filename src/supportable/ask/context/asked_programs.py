@@ -7,8 +7,6 @@
 The name must be the whole subject, as in "Is NAME supported?". Named in any other way, it may be uninstalled or run on another machine.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.ask.statements.extracting import read_statements

@@ -5,8 +5,6 @@ A *statement* is a run of tokens with the facts that it gives, such as `RHEL 9`.
 and a *span* is a range of tokens: the first index, and the one after the last.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Collection, Iterable, Sequence
 from itertools import pairwise

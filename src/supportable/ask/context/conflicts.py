@@ -13,8 +13,6 @@ A range is expanded first: "SQL Server 2019 or later" is a system for each relea
 4. The values contradict each other. At most one stays: in "with fencing, no fencing", the first words count as unrecognised.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import pairwise
 from typing import Any, NamedTuple

@@ -8,8 +8,6 @@ A *safeguard* is a protection or a purchase, such as fencing or extended support
 planned, lost or out of order. A *statement* is a run of tokens with the facts that it gives.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import takewhile

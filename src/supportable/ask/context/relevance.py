@@ -4,8 +4,6 @@ They could if they negate, compare or count, look like a name, name what somethi
 In "We span both towns overnight, on floppies", "floppies" could, because something runs on them. "Overnight" could not.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 

@@ -9,8 +9,6 @@ A *statement* is a run of tokens with the facts that it gives. A clause is a spa
 The public functions return character offsets. The *forms* of a word are the word and its possible base forms.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import takewhile

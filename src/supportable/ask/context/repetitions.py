@@ -7,8 +7,6 @@ But a repeated word can name another thing (`dynamic memory and dynamic disks`, 
 negates whatever was named before. Such words stay unrecognised.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Sequence
 

@@ -4,8 +4,6 @@ A *statement* (a run of tokens with its facts) normally holds for all nodes. Her
 says that the nodes differ. Where that is not possible, as in `one node has fencing`, the clause counts as unrecognised ("doubtful").
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

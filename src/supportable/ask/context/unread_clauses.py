@@ -6,8 +6,6 @@ The text was rewritten before it was read (typos corrected, host names removed).
 of the rewritten text, `_trace_words` carries that back to the typed words, and `_quote_clause` chooses from each typed clause.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from difflib import SequenceMatcher

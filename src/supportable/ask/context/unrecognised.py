@@ -5,8 +5,6 @@ How strict we are depends on the sentence (`_choose_strictness`), and on whether
 people, premises or routine. Spans in this file are character offsets, but those of `TextReading` and `SystemStatements` count tokens.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import Enum, auto

@@ -11,8 +11,6 @@ A *statement* is a run of tokens with the facts that it gives. A *cue* is a word
 `UNDOES_NEXT` or `CHANGE`. A cue is *unread* if no phrase of a pack has taken its words. A *span* counts tokens.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

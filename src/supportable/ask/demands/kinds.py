@@ -5,8 +5,6 @@ the strings in the conditions below, such as "remove" and "turn-to", are the nam
 Mostly single words count, so the result is a proposal. Whoever uses it shows it to the user.
 """
 
-from __future__ import annotations
-
 import re
 from enum import StrEnum
 from itertools import pairwise

@@ -5,8 +5,6 @@ A mail from support denies and compares ("without the agent", "not on this hyper
 A *component* is a product, or a kind of product, that is installed on the system.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -4,8 +4,6 @@ The subject and its first verb decide. A question with a negation or a choice is
 Questions about a demand are read in `questions`. A word's *categories* are the lists of `language/demands.yaml` that contain it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import Enum, auto
 from itertools import dropwhile

@@ -4,8 +4,6 @@
 `language/demands.yaml`. The names of a word's lists are its *categories*, such as "tell", "remove" or "customer".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from enum import Enum, auto

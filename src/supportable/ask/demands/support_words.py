@@ -4,8 +4,6 @@ Each list is a *category* of words of one meaning: "uninstall" is in "remove". S
 or by a word of the list "support", such as "they". An *issuer* is a vendor whose policies we have.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from functools import cache
 from itertools import dropwhile

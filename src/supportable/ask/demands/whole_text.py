@@ -9,8 +9,6 @@
 Where nothing fits, the user gets a table of what the policy says on each demand. So chatty sentences need no forms.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import cache

@@ -4,8 +4,6 @@ An answer may end with "if fencing is enabled". The user then asks "RHEL 9 clust
 fact that the answer had assumed. They count only as a whole clause after the first, because a "not" before them may turn them around.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

@@ -5,8 +5,6 @@ for the final size, or else the first number for the present size plus all nodes
 be of other nodes stays unrecognised, even if it is the same number: "2 nodes, we add 2 nodes".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import NamedTuple

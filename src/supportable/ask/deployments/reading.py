@@ -9,8 +9,6 @@ fencing. "SQL Server 2022 on RHEL 8 or RHEL 9" gives two. `_parse` does this in 
 4. It records what was not read, so that the reply can quote it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import partial

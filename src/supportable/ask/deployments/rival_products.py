@@ -4,8 +4,6 @@ On a SQL Server 2016 cluster on Windows, "The wiki uses PostgreSQL 16" and "It a
 "It runs SQL Server 2019" does not: it corrects the release.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.ask.deployments.reading import ParsedQuestion

@@ -5,8 +5,6 @@ the operating system and the lack of fencing; Pacemaker is implied. Each fact be
 the observations are assembled into a deployment. A "mix" is a statement that gives different nodes different values.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from itertools import chain, cycle
 from typing import NamedTuple

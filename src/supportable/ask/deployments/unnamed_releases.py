@@ -4,8 +4,6 @@ Some releases may have ended, so "supported" needs a condition such as "it is Pr
 A family is all releases of one product, oldest first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.coverage.topics import make_condition

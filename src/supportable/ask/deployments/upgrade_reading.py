@@ -4,8 +4,6 @@ The grammar is stripped, which leaves "SLES 15 SP5 to SP7". The first half is pa
 place of each product's release in turn, until the text parses as a later release of that product: "SLES 15 SP7".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import chain

@@ -4,8 +4,6 @@ They come from the packs' `choices` tables, whose entries hold only `when` certa
 field are offered. A family is all releases of one product.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.evidence.names import name_of

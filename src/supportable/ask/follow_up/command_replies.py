@@ -4,8 +4,6 @@ A question comes with a hint, `how`, that names commands in backticks: "To find 
 readers of evidence files turn that into the answer `nodes.os.architecture: x64`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import NamedTuple

@@ -7,8 +7,6 @@ Three names recur: `answer` is our result so far, `judgement` has the facts and 
 user's replies so far. A trap is a common fault that the answer assumes to be absent.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple

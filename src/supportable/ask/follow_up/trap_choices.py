@@ -3,8 +3,6 @@
 A trap is a common way to lose support, which an answer assumes to be absent. A *fault* is the choice that offers a trap, with its facts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@ The point is what a question states besides its products and platform: BitLocker
 advises against it, or allows it only under a condition, the headline must say that before anything else.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.decision import Decision

@@ -6,8 +6,6 @@
 the table rows and end dates that they do not all have.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

@@ -4,8 +4,6 @@ A pair is a release of an application with a release of an operating system. The
 half is tried on a single node, and only the rules about pairs count. A rule's outcome has the `code` true, false or unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.answer.assuming.consistent_defaults import WithDefaults, apply_defaults

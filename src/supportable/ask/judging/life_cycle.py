@@ -5,8 +5,6 @@ A life cycle has phases: regular support, and then others, which may be paid off
 release such as RHEL 9.4 has update streams of its own, which end before its major release does.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 

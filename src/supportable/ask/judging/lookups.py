@@ -4,8 +4,6 @@
 position on its product where the question names no operating system. A clause is one rule; its outcome is true, false or unknown.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable
 from functools import cache

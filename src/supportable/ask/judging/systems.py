@@ -12,8 +12,6 @@ A family is all releases of one product, oldest first.
 `REFUSED` are the statuses "limited" and "not supported". `initial` is always the decision from before a gap was filled.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cached_property
 

@@ -14,8 +14,6 @@ If the verdict is withheld, `list_trusted_problems`, `has_valid_rows` and `is_ab
 If it is not, `find_unused_rule_asked` finds a rule to quote below it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum, auto

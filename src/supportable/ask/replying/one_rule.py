@@ -6,8 +6,6 @@ not checked". The only assumption is that all nodes are alike. For a rule withou
 `put_asked_rule_first` serves an ordinary verdict instead: it moves the rule closest to the question to the top of the passed checks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.answer import PolicyDataAge, TypedWords

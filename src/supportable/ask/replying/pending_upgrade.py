@@ -4,8 +4,6 @@ A text that describes a move is judged as the system after it. That alone can mi
 has ended, or a mere proposal may fail while today's system is fine. The reply then gets a note on today's system.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.answer.decision import Decision

@@ -4,8 +4,6 @@ A procedure says what a vendor's support does in a case, such as with third-part
 question is about one if it names the document, or if it has words about dealing with support and such rules are among the best hits.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@ A verdict is withheld if it may not answer the question, for example because a w
 rules for your question (not a verdict)" and a reason. Below, `withheld` is the engine's decision, and `shown` what is left of it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@
 offered if they may matter, if the sentence would break without them, or if the shorter text parses differently.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.answer.coverage.other_systems import list_uncovered_systems

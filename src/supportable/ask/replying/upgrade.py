@@ -4,8 +4,6 @@
 from the packs' procedures, and may lead `through` other releases, which are its stops. A `node` here is the values of one machine.
 """
 
-from __future__ import annotations
-
 from supportable.answer.headline_subjects import Route, Upgrade
 from supportable.answer.output.point_words import say_yes_or_no
 from supportable.answer.output.upgrade_words import list_upgrade_notes, summarise_upgrade

@@ -10,8 +10,6 @@ The decisions on several systems are then combined. In a decision, `involved` ar
 and `stack` is the table of products.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from textwrap import shorten

@@ -7,8 +7,6 @@ is not supported by Microsoft: ...". A question about a need has been judged as 
 A decision's `stack` is the table with a row for each product.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from enum import Enum, auto

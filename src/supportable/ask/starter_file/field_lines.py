@@ -4,8 +4,6 @@
 form of a file, the tree is first flattened and given everyday keys: `nodes.os.release` becomes `os: RHEL 9`.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

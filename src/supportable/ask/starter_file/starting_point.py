@@ -3,8 +3,6 @@
 A file takes less for granted than a question. "SQL Server 2022 on RHEL" as a question means a single server; here it means a cluster.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from supportable.answer.evaluation.context import are_hosts

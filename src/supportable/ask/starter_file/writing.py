@@ -12,8 +12,6 @@ That is the short form. If the nodes differ, or with `partial`, each node gets a
 with its question, so it reads back as unknown. Assumptions and unclear words get sections, so that a check of the file knows them too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from supportable.answer.assuming.missing_nodes import FilledNodes, fill_missing_nodes

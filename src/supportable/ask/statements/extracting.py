@@ -9,8 +9,6 @@ Positions and spans count tokens, unless they are called offsets.
 features and ordinary parts that a file could list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ This is the fallback for items that no *phrase* (a pack's pattern of words) has 
 "with NFS and ..." may be the system's storage, and "with NFS backups" is not. A *topic* is a feature that packs have rules on.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence, Set
 from typing import NamedTuple

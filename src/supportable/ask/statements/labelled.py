@@ -5,8 +5,6 @@ each `label: value`, in which users reply to our questions, so that the caller c
 Positions count tokens; `last` is the one after the end.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 from typing import NamedTuple

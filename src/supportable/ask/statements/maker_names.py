@@ -4,8 +4,6 @@ In `Sophos Intercept X`, the capitalised words after the known maker are taken a
 Positions are character offsets.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

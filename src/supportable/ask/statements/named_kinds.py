@@ -4,8 +4,6 @@ In the description "RHEL 9 cluster, we use Frobnix as our backup agent", the unk
 Positions are character offsets.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -14,8 +14,6 @@ A *statement* is a run of tokens with its facts. Such a name can end in three wa
 `last` after the end. `start` and `end` are character offsets. `known_facts` is what was known of the system beforehand.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@ The text is split into *items* at commas, "and", "with" and the like. An item wi
 of a deployment file would be. A *statement* is a run of tokens with the facts that it gives.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence, Set
 
 from supportable.evidence.names.named_values import PRODUCT_FIELDS

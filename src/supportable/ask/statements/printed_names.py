@@ -3,8 +3,6 @@
 Such an item follows a comma. It is the name of a *topic* (a feature that packs have rules on), or a field's label with its value.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@
 and gives a *family* of releases to try. A name with several meanings of any other sort is ambiguous, and stays unrecognised.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -12,8 +12,6 @@ The more a text looks like a list of what is installed (its `TextForm`), the mor
 tokens with its facts, and a *phrase* is a pattern of words from a pack.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence, Set
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Finds the vendors that a question addresses, as in "does Acme support ..." and "supported by Acme"."""
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.names import issuer_called

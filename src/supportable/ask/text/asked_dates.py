@@ -10,8 +10,6 @@ The first of these that gives a date counts:
 Not every date qualifies: `built in March 2019` dates the system, and `supported in 2019` may name a release.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from contextlib import suppress

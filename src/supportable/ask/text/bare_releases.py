@@ -4,8 +4,6 @@
 A *family* is the releases of one product. The packs' *phrases* (patterns of words) mark a number as a release with `release_of`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.ask.text.asked_dates import dates_an_event, find_dates

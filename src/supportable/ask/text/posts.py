@@ -3,8 +3,6 @@
 Left in, a host called "SQL01" or a link that ends in "sql-2016" could be read as a product. `clean_post` has examples.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.facts.written_dates import WRITTEN_DATE

@@ -3,8 +3,6 @@
 Real words one letter away from those, such as `controlled`, `fitness` and `shard`, must not be corrected.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

@@ -4,8 +4,6 @@
 "Can RHEL 9 use GFS2?" is a question. The form decides how readily an unknown name is taken for a part of the system.
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum, auto
 

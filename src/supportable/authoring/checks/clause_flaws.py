@@ -10,8 +10,6 @@ of the vendor's grades of support.
 Each check searches for a deployment that meets some conditions. A search that reaches its limit proves nothing, and reports no flaw.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import combinations
 from typing import NamedTuple

@@ -7,8 +7,6 @@ The end of a release is written once, in that release's entry. A rule refers to 
 With the date itself in place of the reference, that row is a flaw. Copies are searched for in the text of the files, line by line.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

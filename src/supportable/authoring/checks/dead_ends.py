@@ -8,8 +8,6 @@ deployment, finds the day on which that loses support, and asks the planner for 
 it needs, and other facts count as unknown. So "no path" is certain, but a path may not exist for every real deployment.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from functools import cache, partial
 from typing import NamedTuple

@@ -5,8 +5,6 @@ for a field, the one with the lower `rank` wins. If two packs have one with the 
 but the order of the packs decides between them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.authoring.checks.flaws import ERROR, Flaw

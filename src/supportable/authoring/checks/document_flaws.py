@@ -5,8 +5,6 @@ A case is a flaw if `check` answers otherwise: "`CONTOSO1`, 1, gives limited or 
 A rule counts as tested once a case from its own document makes it fail. The list `tested` in `upkeep.yaml` must name just these rules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 The modules beside this one find them. An error makes `policy lint` fail; a note does not.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.authoring.testing.witnesses import Witness

@@ -5,8 +5,6 @@ with an unexpected status, and the results of `--deep` and `--dead-ends` for eac
 A flaw may have a witness: a small deployment file that shows it.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from itertools import count

@@ -4,8 +4,6 @@ For example, a table lists RHEL 8 and 9 while another pack knows that RHEL 10 is
 one document. Most of these flaws are errors in a built-in pack and notes in a user's own, whose author may have other reasons.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.authoring.checks import reading_flaws

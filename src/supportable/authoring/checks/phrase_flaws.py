@@ -4,8 +4,6 @@ A phrase turns words in a user's question into facts: with Pacemaker, "DHCP" set
 `matches` must trigger it, and those under `not` must not.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.ask.deployments.reading import parse, stated_facts

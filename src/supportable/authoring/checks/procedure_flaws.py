@@ -4,8 +4,6 @@ Only keys count: `beside: true` needs steps under `data`, `clients` and `retire`
 supply a part, if it applies wherever the procedure does. Plans leave a missing part to the vendor's guide, so this is never an error.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.authoring.checks.default_flaws import can_hold

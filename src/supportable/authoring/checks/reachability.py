@@ -6,8 +6,6 @@ The search starts from each value of the main fields: a product with its release
 looks for other facts with which no requirement fails. A value to which no requirement can apply is skipped: the vendor is silent on it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 

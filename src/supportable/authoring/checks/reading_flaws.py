@@ -9,8 +9,6 @@
 Each yields its flaws with the id of their pack. `severity` says, by pack id, whether they are errors or notes.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -6,8 +6,6 @@ Another rule may fill the gap, so rules are judged in groups with one subject. A
 records that somebody searched for a newer document and found none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 

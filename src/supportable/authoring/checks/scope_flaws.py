@@ -7,8 +7,6 @@
 Either can be right. An entry under `reviewed` in the pack's `upkeep.yaml` records that somebody has compared it with the document.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS

@@ -1,7 +1,5 @@
 """Notes the names that a user's pack shares with the built-in ones. The pack loads all the same: see `facts/shared_names.py`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.authoring.checks.flaws import NOTE, Flaw

@@ -4,8 +4,6 @@
 into "not covered", for example, that is a flaw until the pack or the expected status is corrected.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.status import NOT_COVERED, OPEN

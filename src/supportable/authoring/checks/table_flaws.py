@@ -7,8 +7,6 @@ To compare rows exactly, each column gets a short list of sample values: at leas
 is then a bit mask over that list, and a row is a "box": one mask for each column. With the samples 0 to 3, "at least 2" is 0b1100.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import permutations, product
 

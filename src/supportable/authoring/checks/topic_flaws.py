@@ -5,8 +5,6 @@ may allow it only `provided` that something holds. That is plain text, so if it 
 lint asks for a condition under `checked`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -4,8 +4,6 @@ A trap is something that often ends support without showing in the evidence, so 
 answer with its facts: "The interconnect is a direct cable, without a switch." If those facts fail no rule, it would never be offered.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.problems.what_if import suppose_values

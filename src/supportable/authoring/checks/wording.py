@@ -10,8 +10,6 @@ The convention is in `docs/packs/language.md`, "Wording and level". Only the quo
 the page must be quoted in `level_words`, and a passage by which the product cannot work in `cannot_work`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -8,8 +8,6 @@
 Nothing is written unless the generated pack loads, and its examples pass.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -5,8 +5,6 @@ newest release; `checks/flaws.py` lists all kinds. Some checks need only the pac
 linted too, because one of those may have the rule that reads a topic, or a newer revision of a document.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from itertools import chain
@@ -132,7 +130,7 @@ def _load_with_upkeep(folders: Sequence[Path], load: Callable[[Path], Pack]) -> 
     """Load the packs and then their `upkeep.yaml`, or raise `PackError` with the problems of all."""
     packs = load_each(folders, load)
     upkeeps = load_each(zip(folders, packs, strict=True), lambda pair: load_upkeep(*pair))
-    return list(map(_LoadedPack, folders, packs, upkeeps))
+    return list(map(_LoadedPack, folders, packs, upkeeps, strict=False))
 
 
 def _check_each_pack(linted: Sequence[_LoadedPack], packs: Sequence[Path | str]) -> list[PackLint]:

@@ -5,8 +5,6 @@
 - Freshness: whether a cited document has changed since it was read, by a local git clone of the vendor's documentation.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from pathlib import Path

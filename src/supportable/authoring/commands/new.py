@@ -4,8 +4,6 @@ From `policy.txt`, a new pack gets `pack.yaml`, an empty `clauses/policy.yaml`, 
 Nothing is ever overwritten. A new pack is parsed before it is written, so that it is known to load.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from pathlib import Path

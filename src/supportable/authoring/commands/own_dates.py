@@ -5,8 +5,6 @@ Built-in products are skipped, and so are files of endoflife.date that cannot be
 examples pass, and each release of a table is recognised by its name.
 """
 
-from __future__ import annotations
-
 import shlex
 import textwrap
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ A pack is a folder with a vendor's rules, which the code calls clauses. `names` 
 folders: each is loaded alongside the built-in packs, and replaces one with the same name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import groupby
 from pathlib import Path

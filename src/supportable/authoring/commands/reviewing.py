@@ -7,8 +7,6 @@ A pack's lock file has up to two snapshots (hashes of the text) for each documen
 3. `Reviewer.accept` makes the pending snapshots the accepted ones. It fetches nothing, so it never covers a text that nobody was shown.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Sequence
 from datetime import date

@@ -4,8 +4,6 @@ A new pack loads but has no clauses (rules). It comes with a work list, which ha
 its first words. A sentence is done once a clause, a table row or `no_rule` names its hash. The list does not affect the pack's meaning.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple

@@ -4,8 +4,6 @@ A pack is newer by the `revision` in its `pack.yaml`, usually a date. Updates go
 as they are, so `--undo` only removes that folder. Nothing is written unless every newer pack loads in this version and its examples pass.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Mapping, Sequence

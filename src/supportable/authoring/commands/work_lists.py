@@ -6,12 +6,9 @@
 - `scope.yaml`: what the built-in packs cover, by product.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
-from typing import TypeVar
 
 from supportable.authoring.commands.scaffold import WorkListEntry, parse_work_list
 from supportable.authoring.coverage.product_scopes import ProductScope, parse_scopes
@@ -28,7 +25,6 @@ from supportable.policy.load import load_each
 from supportable.policy.parsing.date_references import resolve_dates
 
 SYSTEMS = SHIPPED / "systems.yaml"
-_Entry = TypeVar("_Entry")
 
 
 def load_work_lists(folder: Path) -> dict[str, list[WorkListEntry]]:
@@ -58,7 +54,7 @@ def load_scopes() -> tuple[ProductScope, ...]:
     return _load(SHIPPED / "scope.yaml", parse_scopes)
 
 
-def _load(path: Path, parse: Callable[[YamlNode, Problems], tuple[_Entry, ...]], name: str = "") -> tuple[_Entry, ...]:
+def _load[Entry](path: Path, parse: Callable[[YamlNode, Problems], tuple[Entry, ...]], name: str = "") -> tuple[Entry, ...]:
     problems = Problems()
     file = name or path.name
     tree, yaml_problems = parse_yaml_tree(resolve_dates(_read(path), file, (), problems), file)

@@ -4,8 +4,6 @@ If the row `one` of the table `m` gets another end date, the result is a `PackCh
 Examples are not compared. `diff_effects` finds out whether a change matters to any deployment.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

@@ -8,8 +8,6 @@ in one pack while nothing as severe fails in the other, or if it applies while n
 without a result, the packs are proven equivalent.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

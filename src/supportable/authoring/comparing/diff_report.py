@@ -4,8 +4,6 @@ It lists the changes by kind (documents, clauses, table rows and so on). Then it
 witness if there is one: a small deployment whose level of support changes. Levels are computed from these two packs alone.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence

@@ -4,8 +4,6 @@ After the old and the new revision, there is one line for each rule, table, tabl
 Changes beyond `CHANGES_MAX`, and rules that were only reworded, are just counted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.authoring.comparing.diff import CHANGED, ChangedPart, pack_changes

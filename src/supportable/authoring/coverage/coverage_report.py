@@ -7,8 +7,6 @@ A pack is a folder with one vendor's rules on one subject. For a product such as
 - `tested`: those of them that a test case, written from the vendor's document, makes fail.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ A listing is a list in such a file, such as `nodes`, and an item is one of its m
   fact of the first node, "2" for a fact of all further nodes, and `None` for a fact of the whole system.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

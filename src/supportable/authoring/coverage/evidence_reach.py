@@ -7,8 +7,6 @@ A rule can fail if evidence can make its `applies` condition true and its `requi
 The result is an upper bound: a field that some reader of files yields counts with all its values, on every platform.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ The searches skip absurd systems, such as Exchange on Pacemaker. The packs list 
 table, and anything that it omits counts as possible.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.facts.deployment import Deployment, Listing, deployment_of, item_of

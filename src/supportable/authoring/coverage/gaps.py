@@ -10,8 +10,6 @@ searches:
 2. `_uncovered_systems` looks for systems to which no document applies at all: the gap "nobody speaks".
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import combinations, islice, product
 from typing import NamedTuple

@@ -5,8 +5,6 @@ steps of the case that lead to it, the rules (clauses) that cause it, and a witn
 `supportable check` and `supportable case rehearse` accept.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any

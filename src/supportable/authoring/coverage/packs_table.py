@@ -4,8 +4,6 @@ A pack is a folder with the rules (clauses) of one vendor (its issuer) on one su
 such as "SQL Server"; the answers for typical systems; and for each pack a table of the vendor's documents that its clauses cite.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 

@@ -7,8 +7,6 @@ as the cluster service. A gap is a point that a case can reach at which no party
 `gaps.find_gaps` takes each system from `combinations`, gets its `duties`, and their `gaps`, and then the `smallest_witness` of each.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import product
 from math import prod

@@ -8,8 +8,6 @@ The rows form the first table of `docs/generated/packs.md`. Their sentences come
       lacks: Kubernetes, Site Recovery, Azure Backup
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from fnmatch import fnmatchcase
 from typing import NamedTuple

@@ -7,8 +7,6 @@ A sentence ends at a line break, or at ".", "!" or "?" before a capital. The has
 a document differ in quotation marks, spaces and broken characters.
 """
 
-from __future__ import annotations
-
 import re
 from hashlib import sha256
 from typing import NamedTuple

@@ -10,8 +10,6 @@ If no rule covers a system, that is a fault of the packs (the folders of rules),
 vendor's document in vain (`looked_for`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import cache
 from typing import NamedTuple

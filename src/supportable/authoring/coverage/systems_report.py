@@ -4,8 +4,6 @@ Each system, such as "Exchange SE, database availability group on Windows Server
 as JSON (schema `supportable/systems/1`), or as the table in `docs/generated/packs.md`.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 

@@ -5,8 +5,6 @@ numbers in its name: its service pack (SP), cumulative update (CU) and rollup (R
 No row is removed, and no level or date is changed.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence

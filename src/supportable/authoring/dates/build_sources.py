@@ -6,8 +6,6 @@ Microsoft's line `Exchange SE CU9 (2030H1),15.02.9000.004,1/2/2030,KB1` gives th
 Only numbers, names and release dates are taken. A malformed list raises `ValueError`.
 """
 
-from __future__ import annotations
-
 import csv
 import json
 import re

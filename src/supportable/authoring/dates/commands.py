@@ -7,8 +7,6 @@ A pack (a folder of rules) has its dates in vocabulary files. `merge_source` com
 The cycles of the common programs, which have no pack, are renewed with them.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess
@@ -253,7 +251,7 @@ def _entry_file(name: str, text: str) -> ReleaseFile:
         file = ReleaseFile(text)
         if file.entries and {"product", "as_of"} <= file.source.keys():
             return file
-    except (yaml.YAMLError, LookupError, AttributeError, TypeError, ValueError):
+    except yaml.YAMLError, LookupError, AttributeError, TypeError, ValueError:
         pass
     raise SupportableError(f"`{name}` lacks a valid `dates_from` or releases", hint="run `supportable policy lint` on its pack")
 

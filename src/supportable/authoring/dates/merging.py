@@ -10,8 +10,6 @@ A `Cycle` is the source's record of a release. If it has another date, the entry
 is right. A newer release gets a new entry. No entry is ever removed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from enum import Enum, auto

@@ -3,8 +3,6 @@
 These dates are no part of a pack (`program_dates/`). Names never change here, and no cycle is ever removed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.authoring.dates.merging import EXTENDED, Difference, DifferenceKind, classify_change

@@ -6,8 +6,6 @@
 An override is a date of ours that is kept on purpose; its line is followed by its source.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.authoring.dates.build_sources import TITLES, SourceBuild

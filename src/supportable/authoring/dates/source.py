@@ -7,8 +7,6 @@ The result has, for each product that we know, its "cycles" (that site's word fo
 A source may instead be a list of build numbers of SQL Server or Exchange (`build_sources.py`).
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping
@@ -113,7 +111,7 @@ def _download(address: str) -> bytes:
         raise _UnusableError(f"the server answered with the status {error.code}") from None
     except URLError as error:
         raise _UnusableError(f"the connection failed ({error.reason})") from None
-    except (HTTPException, ValueError):
+    except HTTPException, ValueError:
         raise _UnusableError("the address is not valid, or the reply broke off") from None
 
 
@@ -125,7 +123,7 @@ def _from_reply(data: bytes) -> SourceData:
         return builds
     try:
         reply = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise _UnusableError("it is cut off, or is not JSON" if text.strip() else "it is empty") from None
     if not isinstance(reply, dict) or not isinstance(reply.get("result"), dict | list):
         raise _UnusableError("it is not a reply of version 1 of the API")
@@ -193,7 +191,7 @@ def _read_releases(clone: Checkout, commit: str, name: str, title: str) -> list[
         raise _UnusableError(f"{file} is empty or cut off")
     try:
         entry = yaml.load(front_matter[1], LOADER)  # noqa: S506 - it makes only text, lists and mappings
-    except (yaml.YAMLError, RecursionError):
+    except yaml.YAMLError, RecursionError:
         raise _UnusableError(f"{file} is not valid YAML") from None
     # A file leaves out `eoes`, the end of extended support, where there is none.
     return [{"eoes": False, **release} for release in _list_releases(title, entry)]
@@ -203,7 +201,7 @@ def _in_utc(time_text: object) -> str:
     try:
         time = datetime.fromisoformat(str(time_text))
         return time.replace(tzinfo=time.tzinfo or UTC).astimezone(UTC).isoformat(timespec="seconds")
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise _UnusableError("it does not say when it was made (`generated_at`)") from None
 
 

@@ -4,8 +4,6 @@
 not load, it prints the first problem and exits with 1. Otherwise it has filled the cache, so the next check is as fast as usual.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import sys

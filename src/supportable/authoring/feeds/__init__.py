@@ -7,8 +7,6 @@ A feed has one key, which users identify by its fingerprint. The metadata seen u
 feed is refused wherever it comes from. Only the modules below this one need the extra `feed`.
 """
 
-from __future__ import annotations
-
 from importlib.util import find_spec
 from pathlib import Path
 

@@ -5,8 +5,6 @@
 Each function returns the text to print.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from datetime import UTC, datetime, timedelta
 from pathlib import Path

@@ -7,8 +7,6 @@ A key is trusted if the folder `keys` has a subfolder named by its fingerprint. 
 that key. That is what refuses an older feed, whatever address or drive it comes from.
 """
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterator
 from contextlib import suppress
@@ -106,7 +104,7 @@ def _trusted_signer(root: bytes, keys_folder: Path, trust: str) -> str:
         if fingerprint == trust or (not trust and (keys_folder / fingerprint).is_dir()):
             try:
                 key.verify_signature(metadata.signatures[key_id], metadata.signed_bytes)
-            except (KeyError, UnverifiedSignatureError):
+            except KeyError, UnverifiedSignatureError:
                 raise exceptions.UnsignedMetadataError("root") from None
             return fingerprint
     # The feed's own fingerprint is not shown: a user who copied it from here would have verified nothing.

@@ -1,7 +1,5 @@
 """A publisher's signing key, and the fingerprint by which users trust it."""
 
-from __future__ import annotations
-
 import re
 from hashlib import sha256
 from pathlib import Path
@@ -47,6 +45,6 @@ def load_signer(path: Path, password: str) -> CryptoSigner:
         return CryptoSigner(serialization.load_pem_private_key(data, password.encode() if password and b"ENCRYPTED" in data else None))
     except OSError as error:
         raise UsageError(f"the key `{path}` cannot be read: {reason_of(error)}", hint="add `--new-key` to create one") from None
-    except (ValueError, TypeError, UnsupportedAlgorithm):
+    except ValueError, TypeError, UnsupportedAlgorithm:
         hint = "specify a private key in PEM format, and set SUPPORTABLE_KEY_PASSWORD if it has a password"
         raise UsageError(f"`{path}` is not a private key, or its password is missing or wrong", hint=hint) from None

@@ -10,8 +10,6 @@ One key signs all four metadata files, or "roles". Only `timestamp.json` keeps i
 feed that is being served, or whose publication was interrupted, is always whole.
 """
 
-from __future__ import annotations
-
 import io
 import zipfile
 from collections.abc import Mapping
@@ -61,7 +59,7 @@ def published_archive(feed: Path, signer: CryptoSigner) -> Path | None:
         target.verify_length_and_hashes(archive.read_bytes())
     except OSError as error:
         raise UsageError(f"`{error.filename}` cannot be read: {reason_of(error)}", hint=_PUBLISH_ANEW) from None
-    except (RepositoryError, KeyError):
+    except RepositoryError, KeyError:
         raise UsageError(f"the feed in `{feed}` is damaged", hint=_PUBLISH_ANEW) from None
     return archive
 

@@ -7,8 +7,6 @@ firmware 0, or as "Array 2000 other".
 The outcomes are worked out from the rows, so they show that the pack matches the catalogue, not that the catalogue is right.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence

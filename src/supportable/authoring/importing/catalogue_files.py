@@ -4,8 +4,6 @@ A catalogue is CSV with a header, or a JSON list of flat objects. The lines `Mak
 `{"Maker": "Contoso", "Model": "Array 2000"}`, with its line number. All cells are strings.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 from pathlib import Path

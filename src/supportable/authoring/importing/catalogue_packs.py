@@ -5,8 +5,6 @@
 - `clauses/ID.yaml` has the one rule, "it is in the table", with examples that test it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.authoring.importing.catalogue_examples import list_examples, write_value

@@ -6,8 +6,6 @@ With the mapping `columns: {components.model: Model}`, a row whose `Model` is "A
 An unmapped name and an empty cell without `empty: any` are errors: the importer never guesses what a catalogue means.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -8,8 +8,6 @@ The dates are in tables, which a clause reads with `in_matrix`. The clauses for 
 those for an operating system test each node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.authoring.importing.life_cycle_examples import examples_of, list_undated_examples

@@ -4,8 +4,6 @@ The data for PostgreSQL may begin with 9.3. Once all support for 9.3 has ended, 
 the data has no date for it. A product's `earlier` names such releases.
 """
 
-from __future__ import annotations
-
 from supportable.authoring.importing.life_cycle_tables import day_after
 from supportable.authoring.importing.life_cycles import OPENEOX, LifeCycle
 from supportable.facts.dates import NO_DATE

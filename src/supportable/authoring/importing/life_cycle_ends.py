@@ -7,8 +7,6 @@ Each phase of support has an "end". We call them `support`, `extended` and so on
 {'support': '2024-06-30', 'extended': None}
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from supportable.authoring.importing.life_cycle_products import Product

@@ -11,8 +11,6 @@ An example is a line of YAML with a system and the day `as_of` on which it is ju
 `examples_of` is the entry point. A row whose release is "none" stands for a release that the table does not list.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from itertools import takewhile

@@ -6,8 +6,6 @@ A generated file is recognised by its first line, "# Made by `supportable policy
 can tell its own files from those that the user has added.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from pathlib import Path

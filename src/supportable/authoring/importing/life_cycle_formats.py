@@ -7,8 +7,6 @@
 Each gives the cycle `2016` with the ends `{"support": "2025-10-14"}`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 

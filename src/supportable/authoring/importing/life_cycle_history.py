@@ -4,8 +4,6 @@ Users can ask what was known on a past day. If the end of RHEL 9 first appears i
 Old revisions use other names for releases and keys ("RHEL 7", `support`), so a date counts under any key except a release date.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -8,8 +8,6 @@ The built-in imported packs come from these texts, and a rule's quotation is par
 examples are generated from the rows, so they show that the pack matches the input, not that the input is right.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from textwrap import indent

@@ -4,8 +4,6 @@ After the end of support, a release of PostgreSQL has `ended`: one rule. A relea
 has `ended` only after its final date: two rules.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.authoring.importing.life_cycle_tables import final_date_history

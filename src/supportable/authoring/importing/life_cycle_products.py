@@ -7,8 +7,6 @@ after the end of support.
 ('sles-15', 4)
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import NamedTuple

@@ -8,8 +8,6 @@ Rules look releases up in tables ("matrices"). A table says with `rows_from` whi
 the entries reaches all tables. The `*_WORDS` take the place of the quotations that other packs have.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 

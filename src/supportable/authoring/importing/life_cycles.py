@@ -8,8 +8,6 @@ The data is community-maintained; only the vendor can confirm it. An end date is
 Red Hat and SUSE.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -5,8 +5,6 @@ A document does not name its product, so the file name does (`rhel@7.json`). `en
 OASIS OpenEoX committee, Core 1.0, at commit 2ac4c072b1d7 of oasis-tcs/openeox, with its taxonomy and its mandatory tests.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from datetime import datetime

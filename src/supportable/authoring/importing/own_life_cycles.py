@@ -4,8 +4,6 @@ In `tomcat.md`, `{releaseCycle: "9.0", eol: 2027-03-31}` gives Apache Tomcat the
 endoflife.date's word for a release.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import cache

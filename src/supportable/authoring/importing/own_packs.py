@@ -9,8 +9,6 @@ A pack has one issuer (the vendor whose rules it holds), but a list does not say
 application's vendor". Users' text is written only as quoted names, never into a template.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 The row `Apache Tomcat, 9.0, 2027-03-31` gives the product `apache-tomcat`, also called Tomcat, and its release `apache-tomcat-9.0`.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Iterable, Sequence

@@ -6,8 +6,6 @@
 gives one row: release 7 of Quillbook, supported until 2025-03-31. The delimiter, the encoding and the row of titles are detected.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path

@@ -5,8 +5,6 @@ that begins on 2025-01-01 is "not in force until 2025-01-01" before that day. An
 what it listed. A row that was not yet published has none.
 """
 
-from __future__ import annotations
-
 from supportable.facts.conditions import Matrix, Row
 from supportable.policy.engine.clauses import Clause, Pack, calendar_of
 

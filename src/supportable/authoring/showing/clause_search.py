@@ -4,8 +4,6 @@ Every keyword must start a word in the clause's text, id, citation or fix: `fenc
 clause's own text come first and, among those that are equal in this, requirements.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

@@ -6,8 +6,6 @@ tier that remains if it fails. A topic clause is the part of a clause about one 
 Table cells use display names. An empty cell matches any value; it does not mean `none`.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from typing import Any

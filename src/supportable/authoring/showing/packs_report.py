@@ -8,8 +8,6 @@
 of support. The two numbers after the width in `wrap_lines` indent the first line and the following ones.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from textwrap import wrap

@@ -6,8 +6,6 @@ parsers (`policy/parsing/shapes.py`). Editors parse YAML before validating it, s
 are accepted.
 """
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -4,8 +4,6 @@ They are grouped by the document's sections, each with the tables that it reads.
 and the day by which it must have been published; a clause that is not in force gets a note.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.answer.problems.listed_pairs import describe_pairs, pairs_of

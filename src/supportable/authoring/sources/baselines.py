@@ -7,8 +7,6 @@ and neither does splitting or joining paragraphs:
 True
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from enum import StrEnum

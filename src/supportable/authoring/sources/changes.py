@@ -12,8 +12,6 @@ that rules take from it:
 Only tables and text about support count. This one comparison serves git clones, fetched pages and saved files.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from difflib import SequenceMatcher
 from enum import StrEnum

@@ -5,8 +5,6 @@ compared with the newest one. Only existing git objects are read: nothing is fet
 clones work.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

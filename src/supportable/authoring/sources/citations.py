@@ -5,8 +5,6 @@ gone, for example, `affected_by` yields the clause with "its quotation was remov
 one thing that a system may use, such as BitLocker; its `part_of` names that clause.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ review: if a quoted paragraph was edited, the state is "changed", with the claus
 never in the cited text. The other records here hold the results for the report.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher
 from typing import NamedTuple

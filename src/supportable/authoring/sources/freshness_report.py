@@ -4,8 +4,6 @@ That command compares the vendors' documents that rules (clauses) cite with thei
 document that changed or is gone, with the clauses to review, and then all that could not be checked, such as missing clones.
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Iterator, Sequence

@@ -5,8 +5,6 @@ A snapshot holds hashes, never the vendor's words. Its `text` has one word for e
 "r" for a row, followed by its hash.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from typing import Any, NamedTuple
@@ -53,7 +51,7 @@ def parse_lock(data: bytes, name: str) -> dict[str, LockEntry]:
             entries[document] = LockEntry(accepted=snapshots.pop("accepted", None), pending=snapshots.pop("pending", None))
             if snapshots:
                 raise ValueError(snapshots)
-    except (ValueError, LookupError, TypeError, AttributeError, RecursionError):
+    except ValueError, LookupError, TypeError, AttributeError, RecursionError:
         hint = "restore it from version control, or delete it and review the pack's documents again"
         raise SupportableError(f"`{name}` is damaged, or was written by a newer version", hint=hint) from None
     return entries

@@ -7,8 +7,6 @@ positions; the new values are spliced into the text.
 'revision: "2026-03-04"  # Reviewed.'
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

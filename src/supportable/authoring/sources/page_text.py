@@ -5,8 +5,6 @@ text. Since it guesses, prohibitions and quoted words from the rest of the page 
 also says whether the page looks like a barrier in front of the document: a login form, or an error such as "Page not found".
 """
 
-from __future__ import annotations
-
 import re
 import warnings
 from collections.abc import Iterator, Sequence

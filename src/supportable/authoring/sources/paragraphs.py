@@ -9,8 +9,6 @@ The steps are: make code listings plain text; rewrite XML and HTML as Markdown (
 (`_blocks`); and drop emphasis and the targets of links.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from enum import Enum, auto

@@ -4,8 +4,6 @@ A `Review` has one `DocumentReview` for each document. If a document has changed
 such as a table with a new row. `watching` makes the results, and `review_report` shows them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple

@@ -5,8 +5,6 @@ items to read, such as a new table row, and the rules that cite it. Then it list
 A document "without a baseline" has no earlier text to compare with.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 

@@ -7,8 +7,6 @@ compared, such as "it is a login page or an error page".
 Only such a comparison, or an accepted review, advances the date on which a document counts as current. Reading an old copy again does not.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from hashlib import sha256
 from urllib.parse import unquote, urlsplit

@@ -8,8 +8,6 @@
 from the document alone.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.status import Status

@@ -4,8 +4,6 @@ An example is a small deployment with the outcome that its author expects, its `
 `fails: [{nodes: [{name: a}]}]`. A mutant is a copy of the rule with one small mistake. An example detects it by getting another outcome.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 

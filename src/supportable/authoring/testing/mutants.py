@@ -5,8 +5,6 @@
 If no example's outcome changes, the clause needs another example, and the mutant's hint describes it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -6,8 +6,6 @@ that; the examples of another rule give only the facts that differ from it. Each
 names them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import partial
 

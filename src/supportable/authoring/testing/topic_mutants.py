@@ -5,8 +5,6 @@ conditions; the clause's scope, which all its rules share, is mutated once. Some
 `distinguishing_witnesses` searches for a deployment that tells the two apart.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -8,8 +8,6 @@ The search backtracks: it asks the evaluator which fact is missing, and tries on
 A listing, such as the nodes, has at most two different items, so "none exists" is certain only for such deployments.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from typing import NamedTuple

@@ -9,8 +9,6 @@ The third-party product is the "component", and the vendor whose support makes t
 rules, of which the "duties" say what each party must or may do. `ruling_on` decides by these; this module puts the advice together.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple

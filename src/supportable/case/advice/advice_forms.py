@@ -4,8 +4,6 @@ The text has a headline ("No: Microsoft says that ..."), sections such as "What 
 reply that the customer can send. Unless it is asked for in `full`, it shows only the most important items that fit into `LINES_MAX` lines.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 from typing import Any, NamedTuple

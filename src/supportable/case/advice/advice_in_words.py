@@ -5,8 +5,6 @@ to uninstall CrowdStrike.", that is CrowdStrike. A text may also name just a kin
 `product`. Where several products can be meant, the user has to choose. `issuer` is the vendor whose support it is, or "" if not known.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.ask.demands.kinds import Demand

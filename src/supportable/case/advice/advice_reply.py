@@ -8,8 +8,6 @@ The mail cites only the vendor's own current words, and otherwise asks. The cust
 asks for the findings and accuses nobody.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import product
 

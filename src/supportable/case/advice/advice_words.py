@@ -8,8 +8,6 @@ A duty is one of the vendor's rules on what a party must or may do, and a `Rulin
 Wherever a rule is only inferred from the vendor's text ("our reading"), the sentence says so.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

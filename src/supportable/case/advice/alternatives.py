@@ -4,8 +4,6 @@ They come from the vendor's own rules on what the customer may do ("duties"), an
 SQL Server 2022 on Windows Server 2022 with CrowdStrike, the first is to "ask the vendor for updates, and apply them, ...".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.case.advice.advice_words import cited_rule

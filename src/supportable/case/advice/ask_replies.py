@@ -9,8 +9,6 @@ Each public function here rewrites that reply for one kind of question:
 - `with_table_hint`: about a demand that was not wholly understood.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import chain
 

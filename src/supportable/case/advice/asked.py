@@ -4,8 +4,6 @@ That is a demand ("Can Microsoft make us remove LifeKeeper from Exchange 2019?")
 try to reproduce an Exchange issue on LifeKeeper?"). The reply to any other question stays as it is.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from supportable.ask.demands.procedure_questions import ProcedureQuestion, find_procedure_question

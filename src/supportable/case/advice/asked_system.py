@@ -5,8 +5,6 @@ still has CrowdStrike, and is read as "CrowdStrike, SQL Server 2022". If a quest
 procedure that the search found for the question.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

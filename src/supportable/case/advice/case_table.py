@@ -4,8 +4,6 @@ It has the rows of `table.py`, one for each kind of demand, such as "remove" or 
 record. A removal that depends on failed efforts and a suspicion, for example, is allowed once both are recorded.
 """
 
-from __future__ import annotations
-
 from supportable.case.advice.advice import find_act
 from supportable.case.advice.support_process import make_situation
 from supportable.case.advice.table import DemandTable, list_rows, tabulate

@@ -4,8 +4,6 @@ If support says "remove it" of a SQL Server with CrowdStrike and Veeam, the advi
 and offers `--component CrowdStrike` and `--component Veeam`. A "component" is a third-party product, and an "issuer" a vendor with rules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

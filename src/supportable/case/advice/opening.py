@@ -4,8 +4,6 @@ The case gets the vendor and the third-party product of the advice, and its firs
 time, and `opening.when` the time of the demand, if known.
 """
 
-from __future__ import annotations
-
 from supportable.case.advice.advice import DemandAdvice
 from supportable.case.advice.related import NEW_CASE, state_before
 from supportable.case.advice.table import DemandTable

@@ -4,8 +4,6 @@ The answer cites one duty, a rule of the vendor on what a party must or may do. 
 `ProcedureQuestion.IS_LIAISON` gives "No: Microsoft should not be considered the primary liaison between customer and vendor".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.ask.demands.procedure_questions import ProcedureQuestion

@@ -4,8 +4,6 @@ If support makes the removal of a product a condition for help, the rule that fo
 removal later is related: the customer should know of it too. A "duty" is such a rule on what a party must or may do.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.case.duties.actions import ACTS, PROVIDER, REFERRAL, REMOVAL, REPRODUCE, REPRODUCTION, WITH_OTHER_VENDOR, demand_kind_of

@@ -11,8 +11,6 @@ product that it speaks of (the "component") "CrowdStrike". `read_report` works i
 4. It takes the product from the whole text if that names only one. For a table, the only one in support's words is enough.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple

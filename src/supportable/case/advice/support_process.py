@@ -5,8 +5,6 @@
 KB 810986. `support_process` lists these duties in words. A "clause" is one cited rule, and a "pack" a folder of one vendor's clauses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

@@ -8,8 +8,6 @@ The user picks the row, so no wording of theirs can be misread. For Exchange 200
 `ruling_on` decides each row by the vendor's duties, its rules on what each party must or may do. This module finds the words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

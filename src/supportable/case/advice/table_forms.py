@@ -7,8 +7,6 @@ In the text, a row is the word for a kind of demand, and whether support may mak
 Demands on which no rule is known get no row, and are listed in one sentence below the table.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

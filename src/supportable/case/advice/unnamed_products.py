@@ -5,8 +5,6 @@ placeholder component, "SIOS software", and a record of unclear input with the f
 Advice needs the very product, so the user has to name it.
 """
 
-from __future__ import annotations
-
 from supportable.ask.statements.neighbours import list_products_meant
 from supportable.case.advice.choices import MailDoubts
 from supportable.evidence.plain_values import with_answers

@@ -9,8 +9,6 @@ Many actions concern a "component", the third-party product that the case is abo
 A rule of a policy (a "clause") may name other actions. These can be recorded too, and are checked against that clause only.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.component import CLUSTER_SERVICE, Component

@@ -10,8 +10,6 @@ A case is with one vendor, and that vendor's answer determines what its support 
 - "waivers": the vendors' written exceptions for this system.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import reduce
 from typing import Any, NamedTuple

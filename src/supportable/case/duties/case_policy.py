@@ -7,8 +7,6 @@ returns, among others, the steps of Microsoft's article KB 810986 on third-party
 A case follows the documents that it was opened under. Their packs are stored with it, and `stored_policy` loads them again.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from hashlib import sha256
@@ -238,7 +236,7 @@ def stored_deployment(store: ContentSource, digest: str) -> Deployment:
     """Load a deployment stored with a case."""
     try:
         return restore_snapshot(json.loads(store.content(digest)))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         raise StoreError("a deployment of this case is stored in a format that this version cannot read") from None
 
 

@@ -9,8 +9,6 @@ entries apply to the whole case. An entry embeds its component, so that a log ca
 Logs of earlier versions knew only one component, the cluster service, and do not name it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 

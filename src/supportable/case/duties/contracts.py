@@ -5,8 +5,6 @@ a row for the "cluster-vendor" and one for the "hardware-vendor", each filled fr
 contract is "not known", unless that list is known to be complete: then it is "missing".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.deployment import Deployment

@@ -10,8 +10,6 @@ support can find that. So where it says so, the customer records the grounds "ef
 A ground never overrides a recorded finding to the contrary, such as that the software was ruled out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 
 from supportable.case.duties.rules import CONDITION_TESTS, NOT_REPRODUCED, CaseState, Duty, describe_conditions

@@ -10,8 +10,6 @@ An added duty is a copy of the clause (the cited rule) that it follows from. It 
 party. In all else it is an ordinary duty, so that `case next`, `case conduct` and `case rehearse` share one set of rules.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -5,8 +5,6 @@ memory, and read like any other evidence, which gives a `Reading`. After "worklo
 is told "release: SQL Server 2022, was SQL Server 2019".
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any

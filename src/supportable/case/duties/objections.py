@@ -13,8 +13,6 @@ Only the first two can be breaches: a sentence that allows something on a condit
 Only the vendor's own current words count. Anything else is a gap in what we know, and is never held against a party.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

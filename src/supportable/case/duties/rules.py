@@ -12,8 +12,6 @@ An unrecorded fact about the world (efforts made, a belief held) is UNKNOWN. An 
 involving another vendor) is FALSE, because the case's log would contain it. The state is finite, so that all paths can be explored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import NamedTuple
 

@@ -11,8 +11,6 @@ That article is a "complete procedure": it is marked as describing all that supp
 too, and help that it no longer promises may be refused. All reports, letters and next steps only put the result of `ruling_on` into words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple

@@ -5,8 +5,6 @@ maker is the other vendor. If the provider asks to remove it, `DeclineLetter` an
 `customer_occasions.py` says when each letter is due, and `Draft` has the shared parts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REFERRAL, demand_kind_of

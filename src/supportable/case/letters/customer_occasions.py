@@ -7,8 +7,6 @@ The provider is the vendor whose support has the case, and the component is a th
 - `return`: that vendor rejected the case, so the customer asks the provider for assistance.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

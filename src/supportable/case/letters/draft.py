@@ -5,8 +5,6 @@ COMPONENT", where the component is the third party's product that the case is ab
 Every text is cut to the draft's `LengthLimits`, so that `letter.py` can try again with tighter ones.
 """
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Iterator
 from datetime import datetime

@@ -7,8 +7,6 @@ Each kind of letter is a subclass of `Draft`; three more are in `customer_letter
 names, free text and history until it has fewer than `MAX_WORDS` words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 

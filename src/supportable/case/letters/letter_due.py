@@ -11,8 +11,6 @@ A duty is a rule of the policy on what a party must or may do. A ruling says whe
 - the letters with which the customer acts; see `customer_occasions.py`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Renders a letter as text, Markdown, an email or JSON. Its content is escaped so that it never becomes markup or a header."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from email.charset import QP, Charset

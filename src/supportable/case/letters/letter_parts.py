@@ -1,7 +1,5 @@
 """The parts of a letter in a support case, such as its sender, paragraphs and source. `letter_forms.py` renders them."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

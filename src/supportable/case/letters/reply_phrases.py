@@ -7,8 +7,6 @@
 'asked us to remove the cluster service'
 """
 
-from __future__ import annotations
-
 from supportable.case.duties.actions import REFERRAL, REMOVAL, REPRODUCTION, REQUEST_UPDATE, act_words, demand_kind_of
 from supportable.case.short_texts import first_words
 from supportable.facts.component import Component

@@ -7,8 +7,6 @@ The provider is the vendor whose support handles the case, and the component is 
 'request-removal'
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.case.duties.actions import ACT_BY_DEMAND, ACTS, PROVIDER, act_for, act_words, applies_to, refers_to_vendor, word_for

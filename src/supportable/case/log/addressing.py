@@ -4,8 +4,6 @@ Users may type `Microsoft` or `vendor` where the log needs a party id such as `s
 vendor whose support handles the case. A case may involve several components, and a view is the case as seen for one of them.
 """
 
-from __future__ import annotations
-
 from supportable.case.duties.actions import PROVIDER
 from supportable.case.duties.components import has_cluster_service, needs_component
 from supportable.case.log.act_names import act_named, acts_of

@@ -7,8 +7,6 @@ Duties and ledger depend on which third-party product (component) is meant. So a
 a third-party cluster service and a backup agent, `case.view_for(backup_agent)` is the same case with the agent's duties and ledger.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

@@ -9,8 +9,6 @@ unknown, suspected, or shown (believed). An effort is a troubleshooting step.
 `duties` has the policy's rules for every stage of a case, and `duties_now` those that are in effect at this stage.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REPRODUCTION_REQUESTS, WORK_TOGETHER, act_words

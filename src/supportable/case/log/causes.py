@@ -7,8 +7,6 @@ such part of an environment, given as a name and a value.
 The result is a finding only. The support provider's duty to help ends when a person records the belief that the component is the cause.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@
 `when` is the time at which it happened, in UTC.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

@@ -6,8 +6,6 @@ the body `{"end": "resolved", "by": ..., "when": ..., "text": ""}`. Neither stor
 An action that the policy does not allow is recorded like any other, because it happened. Only invalid input is rejected.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 

@@ -5,8 +5,6 @@ and `until` say at which stage of a case it is in effect. If the provider may re
 other efforts have failed, and requests it at once, the result is a problem with the number of that event.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import NamedTuple

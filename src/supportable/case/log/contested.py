@@ -5,8 +5,6 @@ The demand stays in the log and in the state, because it was made. But the next 
 The ledger is the summary of the log. Grounds are the reasons that support can give for a demand, such as `efforts-failed`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

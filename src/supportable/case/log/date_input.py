@@ -3,8 +3,6 @@
 An ambiguous date is rejected, and the error lists both interpretations.
 """
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 from datetime import UTC, date, datetime, time, timedelta
@@ -86,7 +84,7 @@ def parse_time(text: str, now: datetime) -> str:
         at = time(int(clock[1]), int(clock[2])) if clock else time()
         day = date.fromisoformat(parse_date(typed_day, now.date(), ahead=False, expected="time")) if typed_day.strip() else now.date()
         return _format_as_utc(datetime.combine(day, at), now)
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         raise UsageError(f"`{text}` is not a time", hint=_HINT) from None
 
 

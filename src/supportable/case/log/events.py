@@ -11,8 +11,6 @@ The chain reveals changed, removed and inserted events, but not a log that was t
 `check_log` needs a receipt: the number and hash of an event, saved elsewhere.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Checks of single values in an entry for a support case. Each raises a `UsageError` that says what to type instead."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

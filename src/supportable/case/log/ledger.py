@@ -5,8 +5,6 @@ A party is the customer, the provider (the vendor whose support handles the case
 A trial is one try to reproduce the issue. The `number` of a record is that of its event, except in `VendorReply`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

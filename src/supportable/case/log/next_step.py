@@ -8,8 +8,6 @@ The ledger sums up the log for one component: a third party's product that may c
 parties, and `duties_now` has those in effect at this stage. The answer is the stored result of checking the system.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

@@ -7,8 +7,6 @@ the options that a step gains: one that requests a removal, for example, also of
 The provider is the vendor whose support handles the case, and a component is a third party's product that may cause the issue.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

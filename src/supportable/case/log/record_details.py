@@ -5,8 +5,6 @@ event that first named the restart. An attribution says whether a third-party co
 support gave for a demand, and a goal says how rare an issue the attempts to reproduce it must detect.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

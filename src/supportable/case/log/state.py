@@ -8,8 +8,6 @@ case. An effort is a troubleshooting step, an attribution says whether the compo
 the issue.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.case.duties.actions import CUSTOMER, HELP, PROVIDER, REPRODUCE, WORK_TOGETHER, refers_to_vendor

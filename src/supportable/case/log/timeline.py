@@ -5,8 +5,6 @@ A log only grows. A call that took place on Monday may be written down on Wednes
 The provider is the vendor whose support handles the case.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 

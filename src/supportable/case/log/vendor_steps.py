@@ -8,8 +8,6 @@ whether that is the cause (`shown`: believed to be).
 `duties` has the policy's rules for every stage of a case, and `duties_now` those that are in effect at this stage.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.case.duties.actions import ACTS, ASSIST, CUSTOMER, PROVIDER, WORK_TOGETHER, refers_to_vendor

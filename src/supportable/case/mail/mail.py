@@ -7,8 +7,6 @@ r"""Reads a saved mail: an Internet message, an Outlook message, or plain text.
 A mail is untrusted. Only its headers and its text are read, within limits. Attachments are not opened, and no address in it is followed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import UTC, datetime
@@ -180,7 +178,7 @@ def _read_sent_time(message: Message) -> datetime | None:
     try:
         sent = parsedate_to_datetime(_TWELVE_HOURS.sub(_in_24_hours, header))
         return sent.astimezone(UTC) if sent.tzinfo else sent.replace(tzinfo=UTC)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return None
 
 

@@ -11,8 +11,6 @@ Words are looked up in the named lists of `support_words`: `categories_of(word)`
 "remove" or "negation", and `categories_in(words)` those of several words.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import dropwhile, pairwise, takewhile

@@ -9,8 +9,6 @@ A component is a third party's product. Which components a demand is about is de
 3. without a named product so far, the only one in the mail, if the next sentence points back to it: "We saw Veeam. Please remove it."
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """A mail as text, whatever format it was saved in."""
 
-from __future__ import annotations
-
 import re
 from datetime import datetime
 from html import unescape

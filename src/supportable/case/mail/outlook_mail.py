@@ -4,8 +4,6 @@ A `.msg` file is a small file system, whose files are called streams. Each text 
 type: `__substg1.0_0037001F` is the subject in UTF-16. Values of fixed size, such as the date, share one stream. No other stream is opened.
 """
 
-from __future__ import annotations
-
 import struct
 from datetime import UTC, datetime, timedelta
 from io import BytesIO

@@ -7,8 +7,6 @@ party's product. A list is made from each case's stored `summary`, without its e
 The two numbers of `wrap_lines` are the indents of the first line and of the others.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 

@@ -6,8 +6,6 @@ filters and keyword arguments here are those that the templates use. A clause is
 Colour is never the only cue: "must not" has a cross and a double border, and an action under a clause has a solid line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 

@@ -5,8 +5,6 @@ object into JSON values; packets and the server use them too. A clause is one ci
 must or may do, and a verdict is one vendor's result for the deployment.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Sequence
 from typing import Any

@@ -4,8 +4,6 @@ It has the same stages and arrows as the HTML report. The group `search` is nest
 All text is reduced to letters, digits and safe punctuation, so that it cannot end a Mermaid line or label.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

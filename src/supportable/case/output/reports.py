@@ -1,7 +1,5 @@
 """The interface of case reports. Each format is a module, imported on demand."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Protocol, cast
 

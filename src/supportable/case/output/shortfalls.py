@@ -4,8 +4,6 @@ For example, an engineer records that a product is the suspected cause, but give
 demand, and the report says "this has no effect without supporting evidence".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.case.duties.actions import act_words

@@ -8,8 +8,6 @@ clause on what a party must or may do.
 The two numbers of `wrap_lines` are the indents of the first line and of the others.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.output.stack_text import stack_paragraph

@@ -1,7 +1,5 @@
 """The lines that several text reports about a support case share: its heading, and the source of a rule (a clause)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from supportable.case.log.case_file import CaseFile

@@ -4,8 +4,6 @@ It lists what the vendor may ask for, how the case can end, the worst of these e
 A course is the sequence of steps that leads to one of these, and a clause is one cited rule of the policy.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.case.duties.actions import act_words

@@ -4,8 +4,6 @@ Trials run in an environment. The `subject` is like the customer's system, and t
 what the trials of one environment show, such as "not reproduced", and the goal says how sure that must be. `trial_words` has the sentences.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.case.duties.actions import CUSTOMER, PROVIDER

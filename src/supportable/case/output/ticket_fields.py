@@ -7,8 +7,6 @@ the packet.
 Text is truncated to each field's limit; docs/cases/letters.md lists the limits and their sources.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple

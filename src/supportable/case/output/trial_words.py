@@ -4,8 +4,6 @@ Trials run in an environment. The `subject` is like the customer's system; a `re
 it is. A `TrialDecision` is the statistical result for one environment, under a goal: the rate to detect, and the accepted risk `alpha`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.case.log.ledger import Environment, Ledger

@@ -4,8 +4,6 @@ Versions, dates and codes have the same shapes, so the words before a number cou
 `case 0412345678` is no phone number.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from ipaddress import IPv4Address, IPv6Address

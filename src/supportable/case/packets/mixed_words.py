@@ -3,8 +3,6 @@
 Such a word stays only if it is known to be something else: a path, a version, a code, a date, or made of known names.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

@@ -8,8 +8,6 @@
 The output is identical on every machine: times are UTC and floats have six significant digits. Compliance results are never included.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from hashlib import sha256

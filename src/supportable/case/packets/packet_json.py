@@ -5,8 +5,6 @@ needs, such as the owner of the case.
 A clause is one cited rule of a policy, a duty is a clause on what a party must or may do, and a trial is an attempt to reproduce the issue.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """The data types of a packet: the redacted support case with which another vendor can take it over. `packets.py` builds it."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -11,8 +11,6 @@
 A component is a third party's product in the case. The `sides` are the provider, the customer and the recipient.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from pathlib import Path

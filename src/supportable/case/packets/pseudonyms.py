@@ -11,8 +11,6 @@ The first meaning of a name stays, and numbers are given in the order of finding
 4. words of typed text that only look like names.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence

@@ -7,8 +7,6 @@ No clause (a rule of the policy) may change its outcome. So values that differed
 (`same: nodes.domain`). And a value that a clause compares against, a literal, is not replaced.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

@@ -4,8 +4,6 @@ That is the system, the latest finding on the cause (the attribution), the troub
 The page has about the same length for any case: of eight efforts, it shows the last six and counts the other two.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple

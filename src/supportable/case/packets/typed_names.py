@@ -5,8 +5,6 @@ A word without dots needs a number to count as a host: `DB1` is found, and `dbse
 The sender sees the list, and can map it back.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

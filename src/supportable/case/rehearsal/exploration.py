@@ -7,8 +7,6 @@ Under Microsoft's KB 810986, one path is: an effort fails, support suspects the 
 States are `CaseState` values, reached with the same functions that real cases use, so the results also hold for real cases.
 """
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

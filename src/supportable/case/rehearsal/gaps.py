@@ -5,8 +5,6 @@ Microsoft's KB 810986 on third-party cluster software leaves three such gaps. No
 nobody is the liaison with its vendor, and that vendor's own policy is not known.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ request: a less drastic effort fails, and support states why it suspects the sof
 `exploration.py` finds the courses, `gaps.py` the moments at which nobody is responsible, and `stage_edges.py` the stages for a diagram.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A rehearsal needs one vendor (the "issuer"), one third-party product (the "compo
 party must or may do. For Exchange 2003 on Veritas Cluster Server, these are Microsoft, Veritas Cluster Server, and above all KB 810986.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple

@@ -6,8 +6,6 @@ A state is shown at the furthest stage that it has reached:
 ('suspected', 'removal requested')
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

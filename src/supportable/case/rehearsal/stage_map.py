@@ -4,8 +4,6 @@
 The set of stages is fixed, so each has a fixed grid position and most arrows have a fixed route. Unused rows are collapsed.
 """
 
-from __future__ import annotations
-
 from itertools import pairwise
 from textwrap import wrap
 from typing import NamedTuple

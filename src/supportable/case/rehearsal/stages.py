@@ -5,8 +5,6 @@ the clause (the vendor's rule) that provides for it. A transition out of every s
 customer withdraws" is not a separate arrow from each of them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import pairwise
 from typing import NamedTuple

@@ -7,8 +7,6 @@ Each event holds the hash of the one before. That shows that a file is complete,
 event (a receipt) must be sent through another channel.
 """
 
-from __future__ import annotations
-
 import binascii
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -171,7 +169,7 @@ def _take_content(parsed: _ParsedFile, value: dict[str, Any]) -> None:
         raise EventError("a content has the fields `content` and `base64`, both strings")
     try:
         data = b64decode(encoded, validate=True)
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         raise EventError(f"the content `{digest}` is not base64") from None
     if sha256(data).hexdigest() != digest:
         raise EventError(f"the content `{digest}` was changed: it no longer matches its digest")

@@ -1,7 +1,5 @@
 """Finds the default case store, and opens a store by its path or URL. Each kind of store is imported only when it is used."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from pathlib import Path

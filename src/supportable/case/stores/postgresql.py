@@ -192,7 +192,7 @@ class PostgresqlStore(SqlStore):
             with self._transaction(_BEGIN_WRITE):
                 migrate(connection, self._where)
             connection.execute("SELECT pg_advisory_unlock(%s)", (_MIGRATION_LOCK,))
-        except (StoreError, self._psycopg.errors.UniqueViolation, self._psycopg.errors.DeadlockDetected):
+        except StoreError, self._psycopg.errors.UniqueViolation, self._psycopg.errors.DeadlockDetected:
             self.close()  # releases the lock; `_explain_errors` closes the connection after other errors
             raise
 
@@ -216,7 +216,7 @@ class PostgresqlStore(SqlStore):
         errors = self._psycopg.errors
         try:
             yield
-        except (errors.UniqueViolation, errors.SerializationFailure, errors.DeadlockDetected):
+        except errors.UniqueViolation, errors.SerializationFailure, errors.DeadlockDetected:
             raise CaseConflict(
                 f"{self._where}: another writer changed the case first, so nothing was saved",
                 hint="review the case, then repeat the entry if it still applies",

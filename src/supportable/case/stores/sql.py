@@ -6,8 +6,6 @@ The tables:
 - `contents`: compressed bytes by their digest, such as an attached file. `case_contents` says which cases refer to each.
 """
 
-from __future__ import annotations
-
 import re
 import zlib
 from abc import ABC, abstractmethod
@@ -248,7 +246,7 @@ def _case_from_row(row: Sequence[Any], where: str) -> CaseRow:
     case, first_at, last_at, number, summary = row
     try:
         fields = parse_strict_json(summary)
-    except (EventError, TypeError):
+    except EventError, TypeError:
         fields = None
     if not isinstance(fields, dict):
         raise damage_error(where, f"the summary of case `{case}` cannot be read")
@@ -261,7 +259,7 @@ def _decompress_content(compressed: bytes | None, digest: str, where: str) -> by
         raise StoreError(f"{where}: no content has the digest `{digest}`")
     try:
         data = zlib.decompress(compressed)
-    except (zlib.error, TypeError):
+    except zlib.error, TypeError:
         data = None
     if data is None or sha256(data).hexdigest() != digest:
         raise damage_error(where, f"the content `{digest}` was changed: it no longer matches its digest")

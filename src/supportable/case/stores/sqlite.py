@@ -7,8 +7,6 @@ program ended. `synchronous` is EXTRA, not FULL, so the deletion of the journal,
 acknowledged (sqlite.org/pragma.html#pragma_synchronous).
 """
 
-from __future__ import annotations
-
 import os
 import sqlite3
 from collections.abc import Iterator, Sequence

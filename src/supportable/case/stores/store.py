@@ -7,8 +7,6 @@ refer to by their SHA-256 digest; and a summary of each case for lists. After `s
 A store checks contents against their digests, but returns events unchecked: `verify_case` checks that a log is intact.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple, Protocol
 

@@ -6,8 +6,6 @@ by the words around it, the number is read as a release of each, and the first r
 Throughout, `releases` are those found in the text so far, and `products` are all that the text names or implies.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -4,8 +4,6 @@
 a command for each meaning: "To move to SQL Server 2025" and "To avoid SQL Server 2025".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

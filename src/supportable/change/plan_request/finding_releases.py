@@ -8,8 +8,6 @@ Full names are found first. Their products then complete the code names and the 
 `values` are empty if it was named without a release.
 """
 
-from __future__ import annotations
-
 import itertools
 import re
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ A system has four *parts* that are upgraded separately: the application, the ope
 The *levels* of a part are the fields that say how new it is: for the application, its release, then its service pack, and so on.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

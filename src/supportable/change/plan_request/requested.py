@@ -6,8 +6,6 @@ the words for `--in-place` and `--until 2030-12-31`. Words that were not underst
 the plan quotes them, and has no steps.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from difflib import SequenceMatcher

@@ -4,8 +4,6 @@
 A limit whose meaning is not certain is unread, and is quoted with the option that probably states it.
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum
 from typing import NamedTuple

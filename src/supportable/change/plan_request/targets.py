@@ -7,8 +7,6 @@ Of two releases of one product, the later one is wanted, whatever the verb:
 ({'workload.release': 'sql-server-2022'}, 'SQL Server 2017 availability group, we want _')
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 A release is *aimed at* in "upgrade to 2022", *wished* in "we want 2022", and *former* in "originally SQL Server 2016".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

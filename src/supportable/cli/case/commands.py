@@ -8,8 +8,6 @@ Each command is a pair of functions: `_NAME_arguments` declares its options, and
 Times are entered and shown in the local time zone, and stored in UTC.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 import textwrap

@@ -7,8 +7,6 @@ Each command is a pair of functions: `_NAME_arguments` declares its options, and
 written, and `when` is when the thing happened, which the user may state with `--at`.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Callable, Mapping
 from datetime import date

@@ -4,8 +4,6 @@
 of what to record go to standard error, and the exit code is 10 if no letter is due. `case ticket CASE --for SYSTEM` prints JSON.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 from collections.abc import Iterator, Mapping

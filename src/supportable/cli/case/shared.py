@@ -5,8 +5,6 @@ third-party product that may cause the issue; a case can have several, and is sh
 `case = read_case(options)`, and prints one of the reports of `case_reports(options)`.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 from collections.abc import Iterator, Sequence

@@ -4,8 +4,6 @@ The exit code follows the effect: 0 if support gets better or stays the same, 10
 `ask` uses the same comparison for a question such as "Can I upgrade RHEL 8 to RHEL 9?".
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence
 from pathlib import Path

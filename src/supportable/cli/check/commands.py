@@ -4,8 +4,6 @@ A *deployment* is one cluster or machine, read from the given files. `check clus
 `check --each a.yaml b.yaml` gives one line for each (`each.py`), and `--change` compares before and after a change (`change.py`).
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence
 from pathlib import Path

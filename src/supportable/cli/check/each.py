@@ -5,8 +5,6 @@ not be checked, and otherwise that of the worst one. A summary on standard error
 Act now, Ends soon, Unknown or Fine. Files of *waivers*, a vendor's written exceptions to its rules, apply to the systems in their folder.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections import Counter

@@ -4,8 +4,6 @@ It gets the facts that were read from the files (a `Reading`), applies the vendo
 If the files turn out to describe several systems, nothing is judged, and an overview from `several.py` replaces the report.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ The overview says what the input is, with a line for each cluster if they can be
 With `--each` or `--fail-on`, `each.py` handles such input instead.
 """
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Sequence, Set
 

@@ -1,7 +1,5 @@
 """`supportable fleet check INVENTORY --change CHANGE`: lists the systems in an inventory whose support the change would make worse."""
 
-from __future__ import annotations
-
 import argparse
 import os
 

@@ -7,8 +7,6 @@ Each command is a pair of functions: `_NAME_arguments` declares its options, and
 Reports go to standard output; progress goes to standard error, on a terminal only.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import re

@@ -5,8 +5,6 @@ they lose support. `diff` compares two *sides*: two inventories, two dates (`--a
 policy.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import sys

@@ -4,8 +4,6 @@ An *inventory* is a table of many systems, such as a CSV export. Its *mapping* i
 A `FleetQuestion` names both, with the policies and the dates to check for.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import sys

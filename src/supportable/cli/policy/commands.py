@@ -6,8 +6,6 @@ document, and `policy lint` checks it. A *witness* is an example deployment file
 Each command is a pair of functions: one declares its options, and the other calls `supportable.authoring` and returns the exit code.
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 from collections.abc import Mapping

@@ -4,8 +4,6 @@
 options, the command compares with clones of the documents' repositories (`--sources`), and records nothing.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from pathlib import Path

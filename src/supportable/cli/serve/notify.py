@@ -1,7 +1,5 @@
 """`supportable serve notify-test`: send a test message to every recipient in the configuration."""
 
-from __future__ import annotations
-
 import argparse
 from importlib.util import find_spec
 from pathlib import Path

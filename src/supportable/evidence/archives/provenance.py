@@ -4,8 +4,6 @@ Both come from the archive's files, such as the output of `hostname` and `date`.
 `sosreport-db1-2024-03-05-abcdefg` gives the machine `db1` and 5 March 2024.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

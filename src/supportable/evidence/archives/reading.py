@@ -7,8 +7,6 @@ Nothing in an archive raises an error. A file that is damaged, too large, or exp
 machine's `NodeReport` record, which also says when and where the archive was made.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.errors import WrittenEvidenceError

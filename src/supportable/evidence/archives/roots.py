@@ -4,8 +4,6 @@ Each kind of archive has a layout with groups of markers: files or folders that 
 every group was seen in it. So `a/basic-environment.txt` and `a/rpm.txt` together make `a` the root of a supportconfig.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container
 
 from supportable.evidence.archives.search_budget import SearchBudget

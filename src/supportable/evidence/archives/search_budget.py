@@ -6,8 +6,6 @@ A compressed tar must be unpacked from start to end, including the logs that nob
 the limit on unpacked bytes grows with the size of the packed file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import BinaryIO
 

@@ -13,8 +13,6 @@ three without an error. It also allocates whatever a header claims, can be made 
 header than decompression does for its file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple, Protocol
 from zlib import adler32

@@ -7,8 +7,6 @@ Only stored and deflated members are read, because the standard library decompre
 names are directory separators, as Windows tools wrote them for years.
 """
 
-from __future__ import annotations
-
 import stat
 import struct
 import zlib

@@ -3,8 +3,6 @@
 The bundle is readable only by its owner. Existing files are never overwritten, because they may be evidence.
 """
 
-from __future__ import annotations
-
 import gzip
 import os
 import shutil

@@ -4,8 +4,6 @@ The result is a *bundle*, an archive or folder with members such as `commands/ci
 what was collected, and why an item failed. All items are collected before anything is written, so an interrupted run leaves no bundle.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from importlib.metadata import version
 from pathlib import Path

@@ -4,8 +4,6 @@ An item is one command or file to collect. The summary is made from the manifest
 bundle (the archive of the results) was saved, what failed, and what to do next.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@
 files that can hold passwords, of which only allowed lines are kept. All paths are taken below `root`, which is `/` except in tests.
 """
 
-from __future__ import annotations
-
 import os
 import stat
 import time
@@ -67,7 +65,7 @@ def _copy_file(way: Copy, path: Path, item: CollectorItem, keep: Callable[[str],
             if not stat.S_ISREG(os.fstat(file.fileno()).st_mode):
                 return FetchResult(entry._replace(outcome="failed", reason=f"`{way.path}` is not a regular file"))
             data = file.read(BYTES_MAX + 1)
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return FetchResult(entry._replace(reason=f"`{way.path}` not found"))
     except PermissionError:
         return FetchResult(entry._replace(outcome="not-permitted", reason=f"`{way.path}` cannot be read: permission denied"))

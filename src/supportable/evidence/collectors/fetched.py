@@ -5,8 +5,6 @@ or one of the failures: `failed`, `timed-out`, `not-permitted` and `too-large`. 
 escape redaction.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from typing import NamedTuple

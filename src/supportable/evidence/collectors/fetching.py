@@ -7,8 +7,6 @@ Commands run in the root folder with a minimal environment, cannot read the term
 (see `files/processes.py`).
 """
 
-from __future__ import annotations
-
 import os
 import shlex
 import shutil

@@ -9,8 +9,6 @@ Each way has a `name`, its path in the *bundle* (the archive that the collector 
 A *reader* is the code that later parses such a file. It declares its commands and paths in `FORMATS`.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable
 from typing import NamedTuple

@@ -7,8 +7,6 @@ and `copies("pacemaker_cib")` for the files of that format. `readers/formats.py`
 Both Linux collectors come from `ITEMS`: `shell.py` writes it as a shell script.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.collectors.items import FILE, CollectorItem, Copy, CopySettings, ProgramLocation, commands_for, copies, files_of
 from supportable.evidence.collectors.products import PRODUCTS
 from supportable.evidence.collectors.settings import veritas_settings

@@ -4,8 +4,6 @@ Some programs are not on PATH, so a `ProgramLocation` says where to look. For Or
 in `/etc/oracle/olr.loc`, then look in `/u01/grid/bin`. All paths are taken below `root`, which is `/` except in tests.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Sequence

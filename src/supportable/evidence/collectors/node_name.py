@@ -6,8 +6,6 @@ Pacemaker's name comes first, then Patroni's, then Galera's.
 '10.0.0.2'
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

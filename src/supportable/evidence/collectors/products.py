@@ -7,8 +7,6 @@ not on PATH.
 Items with `login` run only on request, as the current user, with the client's own configuration files and the variables in `CREDENTIALS`.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.collectors.items import FILE, CollectorItem, Copy, CopySettings, ProgramLocation, commands_for, copies, files_of
 from supportable.evidence.collectors.settings import galera_settings, patroni_settings, server_options
 

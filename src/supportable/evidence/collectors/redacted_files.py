@@ -1,7 +1,5 @@
 """Replaces the secrets in a file's bytes with `[secret]`, keeps its encoding, and tells for which files that is possible."""
 
-from __future__ import annotations
-
 import re
 
 from supportable.files.decoding import decode, find_encoding

@@ -3,8 +3,6 @@
 On Linux the script installs a systemd timer, and on Windows a scheduled task. Neither contains the token for the server.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -4,8 +4,6 @@ For `veritas`, the result is a comment with instructions, the product's own comm
 from the real collectors. Manually collected output is not redacted, so only commands that print no secrets are included.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from importlib.resources import files

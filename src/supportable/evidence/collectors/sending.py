@@ -4,8 +4,6 @@ The server replies with a receipt: the `deployment` (cluster) and `node` that it
 Only the standard library is used, because this runs on every node.
 """
 
-from __future__ import annotations
-
 import json
 import ssl
 import time
@@ -103,7 +101,7 @@ def _parse_reply(body: bytes) -> dict[str, str]:
     """Return the members of a JSON object that are text; nothing for any other body."""
     try:
         reply = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
     if not isinstance(reply, dict):
         return {}

@@ -5,8 +5,6 @@ password can appear anywhere: in a connection string, an archive command or a mu
 shell script.
 """
 
-from __future__ import annotations
-
 import re
 
 # A value of harmless characters, perhaps in quotes: `gcomm://db1,db2`.

@@ -11,8 +11,6 @@ if item files/etc/os-release; then
 fi
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 import textwrap

@@ -4,8 +4,6 @@ A new node may start with an *enrolment token* (`sup_enrol_...`). When it first 
 which is saved in the token file and used from then on.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Mapping

@@ -4,8 +4,6 @@ A terminal may have `SELECT @@VERSION` and `mysqld --version`. One of the two se
 Those of the other are replaced by a program of its name, which the answer judges separately.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
 

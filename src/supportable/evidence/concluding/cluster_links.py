@@ -5,8 +5,6 @@ One output gives each node's addresses on the cluster's links (`LinkAddresses`),
 A bond or a lease on any other interface says nothing about the cluster.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers import reader

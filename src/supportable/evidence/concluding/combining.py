@@ -11,8 +11,6 @@ counts only if other evidence fits: an installed package is the application only
 Steps 2 to 4 are for command output. They are skipped if there are only *written* files: deployment files and waivers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ What follows from either is up to the vendors' rule packs. Their *signs* map som
 handed to them as if it were a setting, such as `builds: different` for `members`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.node_reports.members import node_key

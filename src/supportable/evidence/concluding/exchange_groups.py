@@ -5,8 +5,6 @@ If DAG1 has EX01 and EX02, and other evidence is from EX01, then DAG1's records 
 Servers are compared by *key*: the name in lower case, without its domain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

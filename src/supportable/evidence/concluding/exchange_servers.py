@@ -10,8 +10,6 @@ An observation such as a release does not name its server. The reader adds a *ma
 same source, whose value is the server's name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ Whether a device works may depend on SBD, which fences by a shared disk or a wat
 here, after all files are read, with `evidence/fencing/decide.py`. `CAN_BE_FENCED` has a member's result, and `FENCING_OBSTACLE` why not.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.fencing.decide import WATCHDOG, decide_fencing, is_usable, shows_usable_device

@@ -4,8 +4,6 @@ During such an upgrade, the nodes differ in their builds, or run a newer Windows
 `cluster.rolling_upgrade` gets the value "none", as a hint: a record that gives way to any other source.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.node_reports.members import node_key

@@ -11,8 +11,6 @@ but may only serve another application (`SECONDARY`), or it is only `INSTALLED`.
 {'postgresql'}
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 

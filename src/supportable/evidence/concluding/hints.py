@@ -5,8 +5,6 @@ cluster runs another one, and the disks in the configuration of SBD (a way of fe
 know this from its own file, so hints are resolved after all files are read.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.concluding.cluster_links import with_link_facts
 from supportable.evidence.concluding.finished_upgrades import with_finished_upgrade
 from supportable.evidence.concluding.fitting_hints import with_fitting_hints

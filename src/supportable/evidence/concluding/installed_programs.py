@@ -4,8 +4,6 @@ For example, `sqlplus` connects to Oracle Database, and `rpm -qa` lists `postgre
 they run, so they are no facts. They become installed programs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.evidence.concluding.machines import MachineLookup

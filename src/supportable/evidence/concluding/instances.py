@@ -7,8 +7,6 @@ records among the others, to be judged one by one.
 An observation is *marked* if its `instance` has a name. The prefix `UNCLUSTERED` on that name means that it is not clustered.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping, Sequence
 

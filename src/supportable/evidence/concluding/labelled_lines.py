@@ -4,8 +4,6 @@ Every word must be understood, so `Client OS: RHEL 9` and `PostgreSQL: upgraded 
 them gives an operating system or the application's release.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 

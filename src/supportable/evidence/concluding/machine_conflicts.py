@@ -4,8 +4,6 @@ For example, `/etc/os-release` says Oracle Linux, and `/etc/redhat-release` says
 system unknown.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation, ReaderOutput
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, SourceKind, UnclearInput

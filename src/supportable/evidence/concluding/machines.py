@@ -5,8 +5,6 @@ showed it: for `postgres --version` after the prompt `[root@db1 ~]#`, that is db
 without its domain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 from supportable.evidence.node_reports.members import node_key

@@ -6,8 +6,6 @@ A reader reports a member's name as the `value` of a hint (`ConditionalObservati
 `THIS_MACHINE` for the machine that the file is from. `patroni.yml` gives one such hint, and `corosync-quorumtool` one for each member.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 

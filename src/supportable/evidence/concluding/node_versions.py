@@ -11,8 +11,6 @@ cluster and becomes unknown, if:
 `choose_server_versions` runs earlier, and decides which of the client programs, servers and installed packages count at all.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence, Set
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ Most good values are a `ConditionalObservation` of the rank `INSTALLED`, which g
 function for each field. It gets all `parts`, and those that were `seen`.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 

@@ -5,8 +5,6 @@ EX09 becomes an *outsider*: its observations leave the cluster's records, and ar
 `exchange_servers.py` decides which servers and groups are meant.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from supportable.evidence.concluding.exchange_groups import keep_groups, list_groups

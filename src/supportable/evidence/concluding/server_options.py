@@ -5,8 +5,6 @@ Option Files"). So an option in an included file overrides one above that line i
 The vendors' rule packs then say which facts follow from the final values (`read_setting_signs`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from enum import IntEnum
 

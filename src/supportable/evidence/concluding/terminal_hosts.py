@@ -7,8 +7,6 @@ A *host* is a machine as the prompt of a pasted terminal names it, and a *member
 - `name_counted_nodes`: a deployment file only says `nodes: 2`, and other files have the names.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 

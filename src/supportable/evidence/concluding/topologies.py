@@ -4,8 +4,6 @@ A deployment has one topology, so `split_topologies` makes two copies of the rec
 *signs* of the other topology: the records that name it. Each copy is then judged as a deployment of its own.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container
 
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation

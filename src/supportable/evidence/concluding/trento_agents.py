@@ -5,8 +5,6 @@ names the host, so `join_by_agent` puts that name on what the others show. A set
 servers, storage servers and further replication sites are not nodes of its cluster.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.evidence.node_reports.members import find_member, find_unlisted

@@ -6,8 +6,6 @@ shown theirs, w1 is certainly another machine. Until then it may be one of them 
 Machines are compared by *key*: the name in lower case, without its domain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.evidence.concluding.machines import MachineLookup

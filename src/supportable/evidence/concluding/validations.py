@@ -5,8 +5,6 @@ only the failures that it tested again: if the storage tests failed on Monday an
 failure stands. A spot check, which leaves out a main category of tests, can show or clear a failure, but is no validation by itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.reader import ValidationRun

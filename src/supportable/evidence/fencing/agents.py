@@ -4,8 +4,6 @@ Agents for testing (`fence_dummy`) and agents that only assist another device (`
 source. All other agents count. Names are as Pacemaker writes them, without `stonith:`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.names.table import name_table

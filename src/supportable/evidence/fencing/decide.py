@@ -13,8 +13,6 @@ It follows the chapter "Fencing" of Pacemaker Explained, and the fencer's source
 that Pacemaker would use a real device. Whether that device then works is in no configuration.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.fencing.agents import SBD_AGENTS, SELF_FENCING_AGENT, WATCHDOG_AGENT, is_real_agent, only_assists

@@ -7,8 +7,6 @@ name does not stand for one with a domain.
 It follows can_fence_host_with_device() and build_port_aliases() in daemons/fenced/fenced_commands.c, in 2.1.5 and after 3.0.2.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A reader turns one output, such as `pcs config`, into a `FencingSetup` with its 
 `Sbd`, `decide.py` makes a `FencingResult` for each member.
 """
 
-from __future__ import annotations
-
 from enum import Enum, IntEnum
 from typing import NamedTuple
 

@@ -11,8 +11,6 @@ A location constraint (`LocationScore`) gives a device a score on a node, and a 
 See register_if_fencing_device() in daemons/fenced/fenced_scheduler.c, and find_topology_for_host() in fenced_remote.c.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -5,8 +5,6 @@ the usual value for that field, and tells the user what to do. A file may be loo
 collected on one machine at one time (`NodeReport`).
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.fact import ArchiveLoss, NodeReport, Source, UnclearInput, UnclearReason

@@ -11,8 +11,6 @@ The hashes detect accidental changes and edits. They do not prevent forgery, bec
 manifest.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from typing import Any, NamedTuple

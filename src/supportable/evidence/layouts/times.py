@@ -4,8 +4,6 @@
 offset, such as `2024-03-05T14:30:00+01:00`, is converted to UTC.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from contextlib import suppress
@@ -64,7 +62,7 @@ def _read_time(day: str, line: str) -> tuple[str, str]:
         time = datetime.fromisoformat(f"{day}T{hour:02}{clock['rest']}{clock['offset'] or ''}")
         if clock["offset"]:
             return time.astimezone(UTC).replace(tzinfo=None).isoformat(), UTC_ZONE
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return "", ""
     zone = clock["zone"] or ""
     return time.isoformat(), UTC_ZONE if zone == "GMT" else zone

@@ -6,8 +6,6 @@ Each `LayoutItem` lists alternatives, of which the first that gives facts is use
 `ha.txt#cibadmin -Q` is the section of `ha.txt` with that title. A folder is such an archive if it has a path from each group of `markers`.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.layouts.layout import ItemRole, Layout, LayoutItem
 from supportable.facts.fact import CollectedBy
 

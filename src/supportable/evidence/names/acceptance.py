@@ -7,8 +7,6 @@ A *description* is a system told in sentences, whose words were written for no f
 A *topic* is something that a system uses, such as BitLocker.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

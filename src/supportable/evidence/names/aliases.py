@@ -4,8 +4,6 @@ An alias may stand for several fields, and then its value chooses: `ESXi 8` is a
 A key may also be the name of a product, such as `sql_server`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from functools import cache, partial

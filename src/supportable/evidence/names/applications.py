@@ -10,8 +10,6 @@ program, and `answer/programs/` judges it. The cluster's *design* is its topolog
 ('sql-server-2014', 'postgresql-16')
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from enum import IntEnum

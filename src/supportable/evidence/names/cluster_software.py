@@ -3,8 +3,6 @@
 `Acme (third-party)` says which it is. A plain `Acme` is probably a product, and `sql-prod01` is the name of the cluster.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.names.single_values import is_truth_word

@@ -4,8 +4,6 @@ A field holds one value. A second one is no contradiction if one is built on the
 something that a system uses, such as `uses.san`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.facts.fact import ABSENT, Absence, Value

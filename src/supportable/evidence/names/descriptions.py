@@ -1,7 +1,5 @@
 """Describes parsed field values to the user, for example as `Red Hat Enterprise Linux 9, minor release 4`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from supportable.evidence.names import full_name_of

@@ -3,8 +3,6 @@
 It does not matter then which one runs, so the newest stands for them. `MySQL 8` stays open, because 8.4 is in support.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 The name is tried as the value of a few keys in turn, and then as the name of a yes/no field or of a *topic* (something that a system uses).
 """
 
-from __future__ import annotations
-
 from supportable.evidence.names.atoms import squash_name
 from supportable.evidence.names.index import name_index
 from supportable.evidence.names.keys import feature_called

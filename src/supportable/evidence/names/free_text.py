@@ -1,7 +1,5 @@
 """Finds the releases that free text names, without reading anything else in it."""
 
-from __future__ import annotations
-
 from supportable.evidence.names.parsing import mentions_in
 from supportable.facts.fact import Value
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE

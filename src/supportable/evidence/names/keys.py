@@ -5,8 +5,6 @@ A key in the wrong group is accepted if it is unambiguous, unless that group des
 witness is not the domain of the nodes.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from supportable.evidence.names.atoms import squash_name

@@ -9,8 +9,6 @@ keeps its release, updates and edition in that name:
 ('sql-server-2019', ['PostgreSQL 12'])
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.evidence.names import applications, name_of

@@ -1,7 +1,5 @@
 """Reads a value such as `Windows Server 2016 or later` as the known releases that it includes."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 No rule reads them. They are kept so that they can be replaced in free text before it is handed to someone else.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

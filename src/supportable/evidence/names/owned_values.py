@@ -4,8 +4,6 @@ A value has no lines around it that say whose it is, as in a file. So for a syst
 is also the identifier of Exchange Server 2019.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.errors import UsageError

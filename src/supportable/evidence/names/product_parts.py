@@ -4,8 +4,6 @@
 `SQL Server 2012 client database`: words count as a part only if all of them are listed in `names/parts.yaml`.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from pathlib import Path

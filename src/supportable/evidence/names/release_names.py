@@ -14,8 +14,6 @@ Reading a name is slow, and an inventory has many cells, so cheap tests come fir
 4. skips hosts and counts, such as `esx7` and `Proxmox 3` (`_is_host_or_count`).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import partial

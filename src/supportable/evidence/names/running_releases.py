@@ -6,8 +6,6 @@
 Each release counts, unless the words directly beside it say that it is gone, or that it is only a part, such as a driver.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 from typing import NamedTuple

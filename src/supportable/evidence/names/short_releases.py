@@ -3,8 +3,6 @@
 `Ubuntu 22` becomes `Ubuntu 22.04`, with a note of that assumption. The caller passes in `read_facts`, with which each guess is tested.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from typing import NamedTuple

@@ -5,7 +5,6 @@ it and contradict nothing: SQL Server, SharePoint and IIS often share a machine.
 """
 
 from collections.abc import Collection, Sequence
-from typing import TypeVar
 
 from supportable.evidence.names import name_of
 from supportable.evidence.names.applications import Rank, find_product, rank_application, record_further_name
@@ -15,7 +14,6 @@ from supportable.facts.field_names import CLUSTER_FIELD_OF, NODE_WORKLOAD_RELEAS
 from supportable.facts.programs import Program
 
 NAMING_FIELDS = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
-_Entry = TypeVar("_Entry")
 
 
 def describes_application(field: str) -> bool:
@@ -39,7 +37,7 @@ def _is_plain_other(entry: Observation) -> bool:
     return entry.value == OTHER and not is_system_role(entry.written or "")
 
 
-def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observation]) -> list[_Entry | Program | ParsedPhrase]:
+def set_aside[Entry](entries: Sequence[Entry], side_applications: Collection[Observation]) -> list[Entry | Program | ParsedPhrase]:
     """Remove the facts of the `side_applications` from the entries, and add a record of each one's name instead.
 
     Beside SQL Server, the product and the release that `SharePoint 2019` gave become one record of that name.
@@ -47,7 +45,7 @@ def set_aside(entries: Sequence[_Entry], side_applications: Collection[Observati
     side_origins = {(entry.source, entry.written) for entry in side_applications}
     # A role such as IIS has the value `OTHER`. The record of its words stays, because the operating system may not include it.
     side_facts = {(entry.field, entry.value) for entry in side_applications if entry.value != OTHER}
-    kept_entries: list[_Entry | Program | ParsedPhrase] = []
+    kept_entries: list[Entry | Program | ParsedPhrase] = []
     for entry in entries:
         if isinstance(entry, Observation) and describes_application(entry.field) and (entry.source, entry.written) in side_origins:
             continue  # Any fact about the application from the same words, such as its edition.

@@ -7,8 +7,6 @@ Words are compared in lower case and without spaces. `names.word_lists` has the 
 its usual form: the list `truth` maps `ja` to `yes`, and the list `absent` has the words for "there is none".
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import lru_cache

@@ -4,8 +4,6 @@ Once a text is split into phrases, a secret can no longer be told by its label. 
 is redacted, but each doubtful value is read first, and stays if it states a fact.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.names import parse_names

@@ -4,8 +4,6 @@ A typo is one inserted, deleted, replaced or swapped letter. A word of four lett
 It is corrected only if exactly one known word with the same first letter matches.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import partial

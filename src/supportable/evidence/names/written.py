@@ -28,8 +28,6 @@ A name without a release, such as `Oracle 11g`, gets one if all that it fits hav
 Imports inside functions keep the start fast: a file of identifiers needs none of them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from functools import cache, partial

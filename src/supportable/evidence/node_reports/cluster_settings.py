@@ -8,8 +8,6 @@ Each *scope* is compared separately: the items of Pacemaker, those of Corosync, 
 without its source. The CIB is Pacemaker's configuration, and its *epoch* grows with each change.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.node_reports.items import CIB, ItemScope

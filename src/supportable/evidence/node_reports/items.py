@@ -9,8 +9,6 @@ Each is an *item*. Its `subject` says what it shows, so that a newer report's it
 The sets of names below are those of readers. The CIB is Pacemaker's configuration.
 """
 
-from __future__ import annotations
-
 import re
 from enum import Enum, auto
 from typing import NamedTuple

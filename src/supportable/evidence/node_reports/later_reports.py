@@ -5,8 +5,6 @@ that node instead of adding one. The files are no longer at hand, so this uses t
 reports. Names are compared by *key*: in lower case, without the domain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 
 from supportable.evidence.node_reports.members import find_by_suffix, find_node, find_unlisted, match_stand_ins, node_key, rename_record

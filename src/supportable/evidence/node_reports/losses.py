@@ -4,8 +4,6 @@ An archive that was not read to its end is a *loss*: the rest could show anythin
 report is cut short and the user adds a whole one of db1 that is at least as new, the loss no longer matters.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

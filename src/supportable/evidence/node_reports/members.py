@@ -8,8 +8,6 @@ Names are compared by *key* (`node_key`). A *stand-in* is a name such as `host0`
 A function that finds no name returns an empty string.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 

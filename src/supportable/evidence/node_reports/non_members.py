@@ -7,8 +7,6 @@ If the cluster lists db1 and db2, a report of app1 may still be one of them unde
 - `NO_SIGN`: it stays only if its name is part of an unreported member's, or the reverse.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.node_reports.members import find_unlisted, node_key

@@ -9,8 +9,6 @@ A *report* (`NodeReport`) is the bundle or archive of one machine, with the time
 | anything else | | neither: where they differ, the sources disagree |
 """
 
-from __future__ import annotations
-
 from datetime import datetime, timedelta
 from typing import NamedTuple
 

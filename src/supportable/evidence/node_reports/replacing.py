@@ -9,8 +9,6 @@ If db1 has reports from March and from June, a finding from March is removed if 
 The rest of the March report still counts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A *report* is the evidence of one machine at one time: our collector's bundle, o
 `sosreport-db1/etc/os-release` go to the report whose folder is `sosreport-db1`. Those from loose files go to none.
 """
 
-from __future__ import annotations
-
 import posixpath
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence

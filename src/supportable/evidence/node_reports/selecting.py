@@ -5,8 +5,6 @@ db1 from March and June, the result has June's findings, and those of March that
 member is left out (`non_members.py`). The steps below change the `Report` objects in place, and each relies on those before it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from supportable.evidence.node_reports.cluster_settings import keep_newest_settings

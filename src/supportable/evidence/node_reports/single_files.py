@@ -4,8 +4,6 @@ Such a file gets a `NodeReport` record with its machine and time, as an archive 
 the older, where two undated files would disagree.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.layouts.times import add_time

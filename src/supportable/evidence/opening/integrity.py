@@ -8,8 +8,6 @@ A bundle starts with its manifest, so only files in bundles are hashed. If a rep
 read a second time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 
 from supportable.evidence.archives.members import LoadedFile

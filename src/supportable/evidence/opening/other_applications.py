@@ -4,8 +4,6 @@ A reader may find the version line of MariaDB inside an agent's report, which al
 becomes a mentioned program, so that an ended release is not overlooked.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import islice

@@ -10,8 +10,6 @@
 5. It must have a word with which a product's name begins, such as `RHEL`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

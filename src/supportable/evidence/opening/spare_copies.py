@@ -1,7 +1,5 @@
 """Finds the backups, examples and earlier versions that lie beside a live file in a copied folder."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable
 

@@ -3,8 +3,6 @@
 It is not read here. For `servers.csv`, the user is told to run `supportable fleet check servers.csv` instead.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.facts.catalogue import per_catalogue

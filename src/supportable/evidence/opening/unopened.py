@@ -5,8 +5,6 @@ open. Any other file that may be evidence leaves open the fields of all such nam
 A file such as `a.log` or `a.png` leaves none.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.archives.members import archive_kind

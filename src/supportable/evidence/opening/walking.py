@@ -9,8 +9,6 @@ Every skipped file is yielded as `UnopenedFile` with a reason, so that it cannot
 nothing is written. Below, `name` is what the user is shown: `/tmp/case/n1/cib.xml` is `case/n1/cib.xml`.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import re

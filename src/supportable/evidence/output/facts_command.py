@@ -4,8 +4,6 @@
 `output_format` (`text` or `json`; for fields also `markdown`), wrapped at `width` columns.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -4,8 +4,6 @@ A known fact is a line such as `nodes.os.release = sles-15`, with its files and 
 (the *deployment*), or to each *item* of a *listing*, as the operating system belongs to each of the nodes.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from typing import Any

@@ -4,8 +4,6 @@ A field is a property of a system that rules can ask about, such as `cluster.fen
 the search also covers a field's meaning, its other names and its values.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence

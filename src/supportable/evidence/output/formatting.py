@@ -6,8 +6,6 @@
 'a.txt (os-release), b.txt (pcs-status, no facts)'
 """
 
-from __future__ import annotations
-
 from supportable.facts.fact import Fact, Known, Unknown, spell_value
 from supportable.facts.fields import LISTINGS
 from supportable.formatting.words import and_more, counted, printable

@@ -11,8 +11,6 @@ A field of the whole system has one `Origin`. A field of a *listing*, such as th
 could not be assigned to a node are returned separately, as `stray`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

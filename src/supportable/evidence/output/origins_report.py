@@ -5,8 +5,6 @@
 it. The field may also be a whole *listing*, such as `nodes`: the report then shows where each node is mentioned.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from typing import Any

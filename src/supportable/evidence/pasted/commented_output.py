@@ -8,8 +8,6 @@ In a configuration file, `#` turns a setting off instead. So comments count as o
 (`uncomment_blocks`), and if their format is not that of such a file (`is_output`).
 """
 
-from __future__ import annotations
-
 import re
 from itertools import groupby
 

@@ -7,8 +7,6 @@ that begin their lines. Such a result is marked with `OutputDoubt.BREAKS`, becau
 ['NAME=SLES', 'VERSION=15', 'VERSION_ID=15.5', 'ID=sles']
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.pasted.sessions import CommandOutput, OutputDoubt

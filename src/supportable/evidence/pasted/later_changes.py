@@ -4,8 +4,6 @@ If an output shows `stonith-enabled: false` and the user then types `pcs propert
 Its records (the facts that a reader took from it) about fencing are dropped, and the command's value takes their place.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

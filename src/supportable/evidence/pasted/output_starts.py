@@ -4,8 +4,6 @@ Each format lists such lines as its `openings`: `totem {` opens a corosync.conf.
 prefixes instead of compiling patterns. Lists of modules and drivers are found by their rows instead.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.pasted.unwrapping import PASTED_CHARS_MAX
 from supportable.evidence.readers.formats import FORMATS
 from supportable.evidence.readers.parsing.listings import listings_in, stripped_lines

@@ -8,8 +8,6 @@
 4. Cut the sentences and the unknown text off both ends of each output (`_trim`).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from enum import Enum, auto

@@ -8,8 +8,6 @@ marked with `OutputDoubt.MACHINE`, so that it is never taken for the output of t
 [('n1', 'uname -r', '5.14.0\\n'), ('n2', 'uname -r', '4.18.0\\n')]
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator, Sequence

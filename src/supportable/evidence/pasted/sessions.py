@@ -10,8 +10,6 @@ A reader then parses each output into records: the facts and lists that it shows
 After `| grep`, for example, lines are missing, so nothing may be inferred from what the output lacks.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from enum import Enum

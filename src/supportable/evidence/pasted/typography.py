@@ -3,8 +3,6 @@
 Unlike `unwrapping.py`, this is never applied to hand-written files, whose dashes and quotation marks are intentional.
 """
 
-from __future__ import annotations
-
 import re
 from itertools import pairwise
 

@@ -7,8 +7,6 @@ This runs on every file, so a clean file costs only a few searches and is not co
 Ansible's wrappings are removed in `remote_outputs.py`, and others in `wrapped_outputs.py`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 
@@ -116,7 +114,7 @@ def find_document_end(text: str) -> int:
 
     try:
         _, end = JSONDecoder().raw_decode(text, text.index(start[0]))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return 0
     return text.count("\n", 0, end) + 1
 

@@ -10,8 +10,6 @@ After reading, `limit_to_proven` drops the records (the reader's facts) that the
 for example, does not show the system of a node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 
 from supportable.evidence.pasted.commented_output import is_output, uncomment_blocks

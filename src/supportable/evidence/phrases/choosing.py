@@ -14,8 +14,6 @@ Each round of `choose_phrases`:
 5. gives each word to the first match that is left, so "file share witnesses" in step 3 gets none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ This module also works out the facts of a phrase that matched. In "two nodes", t
 number of nodes to the formula `$1`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from functools import partial
 from math import ceil, prod

@@ -4,8 +4,6 @@
 to `last`. `cues` say where the negations stand: those that deny what follows (`DENIES_NEXT`), and those that deny what precedes them.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -8,8 +8,6 @@ A *phrase* is an entry in a vendor's vocabulary: templates for some words, and t
 or value. `system` has the facts that are known already, which decide what phrases apply.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 "we do not use fencing" becomes the tokens "we", "without" and "fencing", so that no other phrase needs to know the idiom.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.names.parsing import mentions_in

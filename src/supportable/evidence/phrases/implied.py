@@ -6,8 +6,6 @@ The rules are the `implied` entries of the vendors' vocabularies. An entry `sets
 enable another entry, so the search then begins again. Each entry is used at most once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 

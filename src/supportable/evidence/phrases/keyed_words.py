@@ -10,8 +10,6 @@ sells. The readings, in order:
 4. If none of them states a fact, the line may be the bare name of an offer: `support: ESPOS`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import partial

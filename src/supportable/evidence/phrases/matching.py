@@ -11,8 +11,6 @@ a value, and a *gap* skips words. A *name* is a product or value, such as `RHEL 
 Matching backtracks: each `_match_...` method takes the match so far, and yields every way to extend it.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left, bisect_right
 from collections.abc import Iterable, Iterator, Mapping, Sequence

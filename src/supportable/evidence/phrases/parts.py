@@ -6,8 +6,6 @@ only beside a part. A `Statement` holds the facts of some tokens, and `system` t
 A `place` is the index of a token. The user's words stop at the place `end`; after it, the caller may have appended the system's products.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.phrases.choosing import Statement, statement_of

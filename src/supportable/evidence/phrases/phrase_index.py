@@ -5,8 +5,6 @@ A *phrase* is an entry in a vendor's vocabulary that gives facts for some words.
 `key` names a table of the vocabularies, such as `phrases` or `parts`.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Collection
 from functools import lru_cache

@@ -5,8 +5,6 @@
 ['SQL Server', 'VMware vSphere']
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from supportable.evidence.names.parsing import mentions_in

@@ -7,8 +7,6 @@ which they are tried. A module is imported only if one of its keywords occurs in
 cost nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from importlib import import_module
 from types import ModuleType

@@ -11,8 +11,6 @@ The tables after `FORMATS` also help to cut a pasted text into the outputs of si
 Collectors run the commands as root, so each that has a file name must be read-only.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.readers.reader import Command, Format, Opening

@@ -4,8 +4,6 @@ A `ConditionalObservation` whose field is no real field is a label for the entry
 value "EX1" says that the records with its source are about the server EX1.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.evidence.readers.reader import ConditionalObservation, ReaderOutput

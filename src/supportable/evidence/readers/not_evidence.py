@@ -4,8 +4,6 @@
 files that no reader recognises. A file that they explain is not searched for a person's remarks either.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.readers.reader import Evidence

@@ -117,7 +117,7 @@ class FieldPart(NamedTuple):
 class FencingEvidence(NamedTuple):
     """What one output shows of fencing. `evidence/fencing/` decides with it which members can be fenced."""
 
-    setup: "FencingSetup"
+    setup: FencingSetup
     source: Source
     offsets: tuple[int, ...]
     """How many lines below `source` each device is, which stays true where the output is part of a longer file."""

@@ -3,8 +3,6 @@
 It tells whether a command's output could answer a question. Fields that only a policy pack's table of names (`signs`) fills are not here.
 """
 
-from __future__ import annotations
-
 YIELDED_FIELDS = (
     "cluster.bonding_mode",
     "cluster.configuration_includes",

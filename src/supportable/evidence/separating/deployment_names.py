@@ -1,7 +1,5 @@
 """Names a deployment (the system that is checked) whose user did not name it: after its cluster, its only machine, or its file."""
 
-from __future__ import annotations
-
 from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Known

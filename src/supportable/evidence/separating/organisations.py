@@ -4,8 +4,6 @@ If the output shows database availability groups (DAGs), each is a part, named s
 release and updates are one, such as `servers EX1 and EX2`. A part is a selection of the records: what the readers reported.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from supportable.evidence.concluding.exchange_groups import ExchangeGroup, keep_groups, list_groups

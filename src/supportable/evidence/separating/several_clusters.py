@@ -3,8 +3,6 @@
 For example, one `cib.xml` lists the nodes db1 and db2, and another lists web1 and web2.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container
 

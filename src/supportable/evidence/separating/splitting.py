@@ -4,8 +4,6 @@ That is the case for several of Exchange's database availability groups (DAGs), 
 two topologies: a SQL Server with both a failover cluster instance and an availability group.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from copy import copy
 

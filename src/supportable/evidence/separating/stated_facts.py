@@ -4,8 +4,6 @@ Two files that state RHEL 8 and RHEL 9 for the same nodes do. A file that states
 other does not: it is taken as a correction. The files are compared before their facts are merged.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.evidence.node_reports.members import node_key

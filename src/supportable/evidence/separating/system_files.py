@@ -11,8 +11,6 @@ describes a system, take three steps:
 3. `add_other_files` gives each remaining file to one of these systems, or makes further systems of them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -14,8 +14,6 @@ A change is judged in three stages, each of which may overrule the one before:
 A problem's `unless` names the extended support that would lift it. A problem without one is certain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -5,16 +5,12 @@ averaged over all orders in which the three can change. The shares therefore add
 makes no difference in any order gets nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Mapping
 from fractions import Fraction
-from typing import TypeVar
 
 from supportable.fleet.results import NOT_THERE, Shares
 from supportable.formatting.levels import LEVELS
 
-State = TypeVar("State", bound=Hashable)
 Combination = tuple[int, int, int]
 """A combination of inventory, policy and date: 0 for before, 1 for after."""
 
@@ -23,7 +19,7 @@ _WEIGHTS = (Fraction(1, 3), Fraction(1, 6), Fraction(1, 3))
 """The probability that a factor changes after a given set of 0, 1 or 2 others."""
 
 
-def split_by_cause(states: Mapping[Combination, State]) -> Shares:
+def split_by_cause[State: Hashable](states: Mapping[Combination, State]) -> Shares:
     """Split the change from state (0, 0, 0) to state (1, 1, 1) between the three factors; all shares are 0 if nothing changed.
 
     >>> only_policy = {mix: "limited" if mix[1] else "full" for mix in COMBINATIONS}

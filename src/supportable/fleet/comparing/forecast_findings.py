@@ -4,8 +4,6 @@ A forecast knows only the id of the failing rule (*clause*) and the key of one e
 required, not what is wrong. So each example is looked up in the inventory, and its problem is described: that is the `finding`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from typing import Any

@@ -4,8 +4,6 @@ If last month's inventory had an ended operating system, and now that cell is em
 `lost_between` finds such fields, and `describe_loss` then says "Not known to be fixed: ...".
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple

@@ -7,8 +7,6 @@ A clause `caps` a failing system at one of its vendor's own grades of support (*
 It may refer to *matrices*, the vendor's tables of combinations, which have versions too.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ Each worker is a new interpreter that runs `answer_worker.py`, on every operatin
 has Arrow's and DuckDB's threads, or import the calling program's `__main__` again.
 """
 
-from __future__ import annotations
-
 import os
 import pickle
 import subprocess
@@ -45,13 +43,13 @@ class Answerer(Protocol):
         """Return a value that can be pickled, and whose method `opened` returns the same answerer."""
 
 
-def answer_on_all_cores(answerer: RowAnswerer, chunks: Iterable[Rows], rows: int) -> Generator[list[Answer], None, None]:
+def answer_on_all_cores(answerer: RowAnswerer, chunks: Iterable[Rows], rows: int) -> Generator[list[Answer]]:
     """Yield the answers of each chunk of rows in order."""
     work = rows * _COST_OF_NAMING_RELEASES if answerer.names_releases else rows
     return run_in_workers(answerer, chunks, workers_max=work // ROWS_PER_WORKER_MIN)
 
 
-def run_in_workers(answerer: Answerer, chunks: Iterable[Any], *, workers_max: int) -> Generator[list[Any], None, None]:
+def run_in_workers(answerer: Answerer, chunks: Iterable[Any], *, workers_max: int) -> Generator[list[Any]]:
     """Yield the results of each chunk in order. No worker is left when the generator is exhausted or closed."""
     worker_count = min(usable_cores(), workers_max)
     # In a frozen application, `sys.executable` is the application itself.
@@ -128,7 +126,7 @@ class _Worker:
             self._process.stdin.write(request)
             self._process.stdin.flush()
             answers: list[Any] = pickle.load(self._process.stdout)  # noqa: S301 - written by our own process
-        except (EOFError, pickle.UnpicklingError, OSError):
+        except EOFError, pickle.UnpicklingError, OSError:
             raise EngineError(f"a process that computes answers {self._describe_exit()}", hint=_HINT) from None
         return answers
 

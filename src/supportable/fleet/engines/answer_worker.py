@@ -4,8 +4,6 @@ Standard input brings a pickled `PortableAnswerer` or `PortablePlanner`, and the
 worker ends when either pipe closes, so it outlives its parent by one chunk at most. It imports neither Arrow nor DuckDB.
 """
 
-from __future__ import annotations
-
 import gc
 import os
 import pickle
@@ -16,7 +14,7 @@ from typing import Any, BinaryIO
 def _receive() -> Any:
     try:
         return pickle.load(sys.stdin.buffer)  # noqa: S301 - written by the parent process
-    except (EOFError, pickle.UnpicklingError):
+    except EOFError, pickle.UnpicklingError:
         # The parent has ended, perhaps in the middle of a request.
         os._exit(0)
 

@@ -6,8 +6,6 @@ thousand clusters that differ only in their names are one. Configurations are nu
 A row's *key* names its deployment. Its *label* is the value of the column by which the user groups the fleet, usually the owner.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Container, Iterable, Iterator, Sequence
 from contextlib import closing

@@ -16,8 +16,6 @@ limited:
     service pack 0, no fencing         limited            unsupported            fencing; the other clause allows limited on both sides
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import numpy as np

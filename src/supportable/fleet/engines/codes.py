@@ -7,8 +7,6 @@ only test of a field is "service pack at least 2", the column 0, 1, 2, 9, NULL b
 The data under a NULL in an Arrow array is arbitrary, so every code is masked by validity.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import numpy as np

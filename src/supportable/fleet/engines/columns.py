@@ -9,8 +9,6 @@ mask. A cell is in one of four states:
 - *unknown*: any other NULL. Only these cells are ever filled.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from functools import reduce
 from typing import Any, NamedTuple

@@ -7,8 +7,6 @@ Policies ignore the order of items, so items are sorted by their codes: clusters
 items differ only in fields that are compared with each other, equivalent rows may end up in separate configurations, which costs only time.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple

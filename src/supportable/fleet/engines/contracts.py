@@ -3,8 +3,6 @@
 Each row has a list of contracts. One that ends on the day of the check stays, and so does one without an end date.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import numpy as np

@@ -1,7 +1,5 @@
 """Find how many processor cores this process may use."""
 
-from __future__ import annotations
-
 import math
 import os
 from pathlib import Path
@@ -15,6 +13,6 @@ def usable_cores() -> int:
     cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
     try:
         quota, period = map(int, QUOTA.read_text().split())
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return cores
     return min(cores, math.ceil(quota / period))

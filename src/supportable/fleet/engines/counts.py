@@ -5,8 +5,6 @@ summing `count` and keeping the example with the least key. `load_counts` loads 
 fleet.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterator, Mapping

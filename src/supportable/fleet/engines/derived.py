@@ -8,8 +8,6 @@ A *topic* is something that a system uses, such as `uses.vm-snapshots`. Function
 rules are repeated until none does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import reduce
 from itertools import groupby, islice
@@ -191,7 +189,7 @@ def _add_quotient(rule: derived.DerivationRule, fields: derived.Quotient, rows: 
     unknown = pa.nulls(rows.deployments.rows, pa.int64())
     mask = pa.array(selected_rows)
     dividends, divisors = (rows.deployments.columns.get(field, unknown).filter(mask).cast("int64").to_pylist() for field in fields)
-    quotients = pa.array(map(fields.of, dividends, divisors), pa.int64())
+    quotients = pa.array(map(fields.of, dividends, divisors, strict=False), pa.int64())
     column = pc.replace_with_mask(unknown, mask, quotients)
     return rows.deployments.add(rule.field, column, as_flags(column.is_valid()))
 

@@ -9,8 +9,6 @@ engine returns, which have one bit for each row and clause. The marks are:
 The query is planned for each batch, which takes longer than running it on a few rows, so batches should be large.
 """
 
-from __future__ import annotations
-
 import tempfile
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager

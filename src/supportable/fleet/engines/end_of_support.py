@@ -7,8 +7,6 @@ A release reaches end of support even if its deployment is already unsupported o
 made-up deployment that has nothing else, and by the vendors' life-cycle rules only.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from functools import partial

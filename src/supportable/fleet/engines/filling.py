@@ -7,8 +7,6 @@ A listing without known items gets one unknown item, as in `verdict/judge.py`, b
 facts.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

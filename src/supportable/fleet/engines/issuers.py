@@ -11,8 +11,6 @@ unknown ones that would settle that. They are searched only after the last batch
 An engine is any function from a batch to `ClauseMasks`; all later steps are shared by all engines.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, NamedTuple

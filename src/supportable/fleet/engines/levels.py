@@ -7,8 +7,6 @@ A deployment is `at the level` only if every issuer (vendor) that may apply allo
 same goal that a plan must reach (`plan/search/search_space.py`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -25,8 +25,6 @@ each and share one group, so its table has 9 entries, and a row's index is 3 * t
 A *listing* is a list in a deployment, such as its nodes. A *matrix* is a vendor's table of supported combinations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import reduce
 from math import prod

@@ -4,8 +4,6 @@ Each *step* computes one *input*: an array with a small number, a *code*, for ea
 index of its step. A truth is 0 (false), 1 (unknown) or 2 (true). A *listing* is a list in a deployment, such as its nodes.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 import numpy as np

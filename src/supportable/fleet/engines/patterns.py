@@ -11,8 +11,6 @@ the end.
 For example, two clusters that differ only in their service pack share a pattern if the only open clause is the one on fencing.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -209,7 +207,7 @@ class UndecidedPatterns:
     def list_patterns(self) -> Iterator[Pattern]:
         """Yield the patterns in order, for passing to `add` on another instance."""
         rows = (row for part in self._examples for row in part.to_pylist())
-        yield from map(Pattern, self.numbers, self.open, self.counts, rows)
+        yield from map(Pattern, self.numbers, self.open, self.counts, rows, strict=False)
 
     def add(self, patterns: Sequence[Pattern], schema: Any) -> None:
         """Add new patterns that were collected elsewhere; `schema` describes their example rows."""

@@ -1,7 +1,5 @@
 """Find the ends of support of a fleet's programs, which depend on the machine too: its distribution may maintain its own package."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from functools import cache
 from typing import Any, NamedTuple

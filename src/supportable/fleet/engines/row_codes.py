@@ -1,7 +1,5 @@
 """Find the distinct rows of Arrow columns, so that Python handles each only once, however large the fleet is."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -6,8 +6,6 @@ clauses (vendors' rules) test only whether they share it. So two clusters that a
 A row's digest is the sum of the hashes of its cells, in which NULL counts as 0. It therefore does not depend on the batch.
 """
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections import Counter

@@ -8,8 +8,6 @@ items' words are then combined for each deployment. NULL, empty, partial and com
 and it is virtual, the condition is true only if the list is known to be complete.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

@@ -10,8 +10,6 @@ it is limited at best and unsupported at worst. That pair is the row's *state*.
 `RowCounter` counts identical rows, so the cost of a report depends on the number of distinct rows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

@@ -36,7 +36,7 @@ CHUNKS_PER_TASK_MIN, CHUNKS_PER_TASK_MAX = 5, 50
 
 def answer_in_executors(
     session: SparkSession, place: str, answerer: RowAnswerer, chunks: Iterable[Rows], _rows: int
-) -> Generator[list[Answer], None, None]:
+) -> Generator[list[Answer]]:
     """Yield the answers of each chunk in order. `place` names the inventory in errors."""
     setup, driver_version = _pack(answerer.portable()), version("supportable")
 

@@ -4,8 +4,6 @@ Spark waits for minutes on an address where nothing listens, so the address is p
 program, so `start_session` returns it.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shutil

@@ -22,8 +22,6 @@ Facts become class codes, and conditions become tables over the codes (`lookup.p
 logic. It is tested against the compiled and the reference evaluator, and calls neither.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 

@@ -5,8 +5,6 @@ may test either, so a row that states the topic gets the field's value too. If t
 *disputed*: unknown, and never filled in again. A topic that is not stated, derived or disputed counts as not used.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from functools import reduce
 

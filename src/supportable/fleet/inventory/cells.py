@@ -7,8 +7,6 @@ Several columns or rows may state the same field. They agree if their lowest and
 the codes 3, 0, 3 merge to 3, and 3, 4 to unknown. A run is a stretch of adjacent rows that are merged, such as those of one cluster.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any, NamedTuple

@@ -5,8 +5,6 @@ one. But the inventory did state something, so no usual value may be assumed for
 `fleet/rows/normal_form.py`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

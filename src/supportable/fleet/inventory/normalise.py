@@ -7,8 +7,6 @@ If the inventory has a row for each node, the result is sorted by key. Otherwise
 Whatever could not be read is counted in `tally`, which is complete only after all batches have been consumed.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterator
 from typing import Any

@@ -3,8 +3,6 @@
 Of a workbook with a cover page and a list of servers, it opens the list, because that is where the releases are.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

@@ -8,8 +8,6 @@ A deployment, or system, is one cluster or single machine, and its key is its na
 column means. `|doubts` is a column of the converted inventory, whose entries (marks) say what is disputed or assumed about a system.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain

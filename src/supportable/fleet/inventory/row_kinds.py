@@ -7,8 +7,6 @@ Each removed row is recorded in the `InventoryTally`. It counts as `lost` if it 
 be incomplete. That is only so for a row without a key (the cells that say which cluster or machine it belongs to).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from functools import reduce

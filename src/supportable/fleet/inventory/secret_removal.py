@@ -10,8 +10,6 @@ In any column, a cell that is noted like a secret, as in `Root password,hunter2`
 The main table's header and the line numbers stay. A file that is known to have no secrets keeps its bytes.
 """
 
-from __future__ import annotations
-
 import codecs
 import csv
 import gzip
@@ -341,7 +339,7 @@ def _find_end_of_value(text: str, start: int) -> int:
     """Return the index after the JSON value that begins at `start`, or the end of the line if that value is malformed."""
     try:
         return json.JSONDecoder().raw_decode(text, start)[1]
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         end_of_line = text.find("\n", start)
         return len(text) if end_of_line < 0 else end_of_line
 

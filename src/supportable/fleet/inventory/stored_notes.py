@@ -4,8 +4,6 @@ The row may be a machine's after all, and a lost fact could pass a gate. So the 
 `Root PW,[secret]`, and `Root PW,CentOS7!x` becomes `Root PW,CentOS7; [secret]`. The result maps each such text to its replacement.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence

@@ -3,8 +3,6 @@
 Most columns need no quoting, and scanning a column's bytes for special characters is many times faster than testing each cell.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 from typing import Any

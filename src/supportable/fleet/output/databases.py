@@ -4,8 +4,6 @@ Rows are buffered in a temporary file and inserted in one transaction at the end
 table can be created is tested up front. Throughout, `parts` is the table's name split at its dot: `[TABLE]` or `[SCHEMA, TABLE]`.
 """
 
-from __future__ import annotations
-
 import shlex
 import sqlite3
 import tempfile

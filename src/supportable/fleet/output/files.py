@@ -3,8 +3,6 @@
 The rows go to a temporary file, which replaces the target at the end. A failure, such as a full disk, becomes a one-sentence `OutputError`.
 """
 
-from __future__ import annotations
-
 import codecs
 import errno
 import gzip

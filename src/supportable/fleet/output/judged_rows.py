@@ -4,8 +4,6 @@ A result row names the unknown facts that would decide its level of support, and
 evaluated. The rows of each issuer (vendor) can have different columns, so each issuer gets an Arrow file of its own: `PATH.0`, `PATH.1`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

@@ -4,8 +4,6 @@ The caller fills the `Sheets` that `open_workbook` yields. Each row shows a syst
 deadline and the fix. A plan adds sheets for the hosts of virtual machines and for the budget. The statement and its counts come last.
 """
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from collections import Counter

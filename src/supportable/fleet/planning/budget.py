@@ -5,8 +5,6 @@
 A system counts in each line that it has work in. The hosts below guests (virtual machines) are upgraded once, when the first needs it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 

@@ -9,8 +9,6 @@ parts. Its `plan` is what the search found: the alternative sets of changes (*so
 that must be known before any search. Its `advice` has the steps by due date, and the answer `before` them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -6,8 +6,6 @@ of a version is "at least 3.0", and no plan can change that field, then 3.1 and 
 Only texts and versions can share codes. Two releases that every rule treats alike today still differ in end of support, cost and name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Hashable, Iterable
 
 from supportable.facts.conditions import Is, Order, Present, Same, holds

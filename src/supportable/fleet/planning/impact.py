@@ -7,8 +7,6 @@ The rounds are greedy, and since B achieves nothing by itself, such an order can
 best set of each size is also computed exactly. Within this module, a set of changes is an integer with one bit for each.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

@@ -6,8 +6,6 @@ systems are grouped by their *answer*: what `check` says of them today. A row re
 Optionally, a table or a workbook with a row for each system is written, atomically. `docs/fleets/reports.md` describes its columns.
 """
 
-from __future__ import annotations
-
 import tempfile
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

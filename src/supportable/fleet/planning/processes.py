@@ -4,8 +4,6 @@ The workers are those that compute answers (`engines/answer_processes.py`), so `
 `portable` and `opened`. A plan does not depend on those that were made before it, so the result is the same with any number of workers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import closing
 from itertools import chain

@@ -5,8 +5,6 @@ A *round* is a set of changes that lifts some: if one upgrade is all that most d
 A *clause* is a rule of an *issuer* (a vendor).
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple

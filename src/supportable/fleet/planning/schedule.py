@@ -5,8 +5,6 @@ date make one *job*, so if three configurations need the same upgrade by the sam
 A cluster that needs work both now and later appears in two jobs. An upgrade of hosts is one job for all their guests (virtual machines).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple

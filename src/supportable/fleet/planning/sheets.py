@@ -7,8 +7,6 @@ A plan has three lists of tasks. In `tasks`, the steps on the hosts and on the g
 `own_work` is `work` without the hosts. For a system that is no guest, the last two are the same.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

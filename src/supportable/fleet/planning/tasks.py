@@ -15,8 +15,6 @@ In December 2026, a cluster on Windows Server 2012 R2 whose hosts have vSphere 6
 A `PlanSummary` has the same phases and steps in words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import takewhile
 from typing import NamedTuple
@@ -223,7 +221,7 @@ def _list_phases(advice: Advice, plan_summary: PlanSummary) -> Iterator[tuple[Ph
             # to say so, and therefore the first step does.
             leftover_note = describe_finishing(phase.finishes, advice.start)
             first = first._replace(title=f"{leftover_note}. {first.title}", heading=f"{leftover_note}. {first.heading}")
-        yield phase, list(map(_Step, phase.steps, (first, *others)))
+        yield phase, list(map(_Step, phase.steps, (first, *others), strict=False))
 
 
 def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: Sequence[str]) -> Task:

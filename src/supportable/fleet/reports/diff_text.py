@@ -5,8 +5,6 @@
 `diff_words.py` has the wording. The details add, for each vendor ("issuer"), how many systems changed their level of support, and why.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.answer.output.rule_text import painter

@@ -9,8 +9,6 @@
 `FleetDiff.reports` says how each inventory was read; it has one entry if both sides use the same inventory.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

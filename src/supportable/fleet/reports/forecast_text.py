@@ -7,8 +7,6 @@ A "loss" is such an end of support. The details add, for each vendor ("issuer"),
 date on which those levels change.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from supportable.evidence.names import issuer_name

@@ -8,8 +8,6 @@
 `NameCounts` are pairs of a name, usually an owner's, and a number of systems.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

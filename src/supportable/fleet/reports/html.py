@@ -7,8 +7,6 @@ Every chart has its figures next to it as text, and levels differ in pattern as 
 styles, so charts are positioned with element attributes.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from datetime import date

@@ -3,8 +3,6 @@
 An event shows the ends of support ("losses") of its day, or the systems that change their level of support with a vendor ("issuer").
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.names import issuer_name

@@ -5,8 +5,6 @@ person reads (`answers`, or `changed` in a diff), and by each vendor's level of 
 one of a vendor's rules, and `says` maps its id to its text.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from fractions import Fraction

@@ -5,8 +5,6 @@ thousandths of a per cent (`FULL_SIZE` is the full width or height), and `format
 edges, because rounding each width separately leaves gaps.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from datetime import date
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Renders `fleet plan` as a self-contained HTML page, by passing the sentences of `plan_words.py` to `plan.html.jinja`."""
 
-from __future__ import annotations
-
 from supportable.fleet.advised import split_advice
 from supportable.fleet.answered import life_cycle_warnings
 from supportable.fleet.planning.results import FleetPlan

@@ -4,8 +4,6 @@
 support, and `not_lifted` has the vendor rules ("clauses") that block the others. An absent value is `null`.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from supportable.facts.fact import ABSENT, Absence, Value

@@ -1,7 +1,5 @@
 """Render a fleet plan as terminal text: tasks by due date, blockers and open questions."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.fleet.answered import life_cycle_warnings

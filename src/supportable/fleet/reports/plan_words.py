@@ -10,8 +10,6 @@ A `Job` (a "task" to the reader) is work that several systems need by one date. 
 Systems ("deployments") with the same facts share one configuration, which is planned once. Its outcome says how that went.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby

@@ -3,8 +3,6 @@
 Systems with the same outcome (effect, headline and reasons) are listed together, by their keys, which are their names in the inventory.
 """
 
-from __future__ import annotations
-
 import json
 
 from supportable.answer.age import age_warnings

@@ -4,8 +4,6 @@ The page has a chart of the systems ("deployments") by group, which is their urg
 the top actions, each a piece of work with its reasons, due date and systems.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping

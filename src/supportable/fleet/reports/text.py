@@ -10,8 +10,6 @@ The details add each vendor's ("issuer's") levels of support when nothing is ass
 its id to its text. A loss is a coming end of support.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 

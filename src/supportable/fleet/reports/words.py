@@ -4,8 +4,6 @@ A "move" is the systems that go from one level to another. A comparison splits e
 `Shares` by its three possible causes: the inventory, the vendors' policies or the date changed.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable
 from fractions import Fraction

@@ -4,8 +4,6 @@ A row is a dictionary such as `{"key": "db1", "cluster.name": "moss"}` (`normal_
 packs cannot apply to a given row, and a few quick tests (*prechecks*) show which. These are replaced by placeholders, to save time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Generator, Iterable, Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
@@ -87,5 +85,5 @@ class PortableAnswerer(NamedTuple):
         return RowAnswerer(packs, self.as_of, names_releases=self.names_releases, needs_rows=self.needs_rows)
 
 
-Distribute = Callable[[RowAnswerer, Iterable[Rows], int], Generator[list[Answer], None, None]]
+Distribute = Callable[[RowAnswerer, Iterable[Rows], int], Generator[list[Answer]]]
 """Takes an answerer, chunks of rows and the number of all rows; yields the answers of each chunk in order, wherever they are computed."""

@@ -4,8 +4,6 @@ A fact that only some rows state is kept. A fact on which rows disagree is unkno
 is unknown as a whole, also if they disagree only on whether it is complete.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

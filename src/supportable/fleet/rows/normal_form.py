@@ -32,8 +32,6 @@ Files of 0.8.0 and earlier have their programs as `workload.product?NAME?`, `wor
 `workload.release!mentioned:NAME,COLUMN[,alone]`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import lru_cache, partial

@@ -4,8 +4,6 @@ The row's own columns have at most one application, and may lack the operating s
 under `Role` becomes the system of a machine that has no other.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.names.main_application import read_program, with_likeliest_main

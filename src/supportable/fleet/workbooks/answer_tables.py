@@ -1,7 +1,5 @@
 """Opens the destination of `fleet check --answers`: a table or a workbook with the answer of each system."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from functools import partial

@@ -4,8 +4,6 @@ A *label* is a column of the inventory that is only passed on, such as the custo
 rows), its name ends in `|label`. The first label is the system's owner, which the workbook has already.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 

@@ -3,8 +3,6 @@
 An *answer* is what `check` says of a system. Many systems share one, which is put into words once.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.answer.answer import Answer

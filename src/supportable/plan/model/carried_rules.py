@@ -4,8 +4,6 @@ A guide's rules apply only up to the last hypervisor release that it covers. A s
 for a fix, although the setting is as wrong as before. So the rules that fail today lose their upper bound on the version.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

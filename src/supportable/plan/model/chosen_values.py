@@ -1,7 +1,5 @@
 """Turns the values that a search chose into facts of a deployment."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from supportable.facts.deployment import Deployment

@@ -8,8 +8,6 @@ Prices are our estimates or the user's, never a vendor's.
 A field without a move cannot be changed, only checked.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from types import MappingProxyType
 from typing import NamedTuple

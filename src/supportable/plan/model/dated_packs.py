@@ -1,7 +1,5 @@
 """Loads and compiles packs lazily, for the date of a plan and for later dates."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from pathlib import Path
 

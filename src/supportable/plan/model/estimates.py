@@ -3,8 +3,6 @@
 One point of effort is an hour of work, and one point of downtime about a quarter of an hour. Both are estimates from the cost model.
 """
 
-from __future__ import annotations
-
 from supportable.plan.model.cost_model import Price
 
 HOURS_A_DAY = 8

@@ -4,8 +4,6 @@ The shipped cost file only prices kinds of work. A pack gives a field its move: 
 that this resets. A setting from a user's own pack gets a default move if the pack gives none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 
 from supportable.errors import SupportableError

@@ -4,8 +4,6 @@ A clause can change through a row of its table, or because a clause that it yiel
 each date detects both.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from supportable.policy.engine.clauses import Clause, Pack, matrices_read

@@ -4,8 +4,6 @@
 {'nodes.os.release': ('rhel-8', 'rhel-9')}
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from supportable.errors import UsageError

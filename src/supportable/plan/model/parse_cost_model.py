@@ -4,8 +4,6 @@ A file with `model: contoso` and `weights: {effort: 1, downtime: 5}` keeps the b
 Invalid entries are reported and skipped. An entry for a kind of work or a field replaces only that entry of the base model.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.names import parse_names
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS

@@ -4,8 +4,6 @@
 of a field, and the names of releases as its values: `{"MariaDB": ("MariaDB 11.4",)}`.
 """
 
-from __future__ import annotations
-
 from supportable.answer.programs.dates_in_use import table_in_use
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.evidence.names import name_of

@@ -4,8 +4,6 @@ The search treats all fields as independent. So each limit on a quotient is rewr
 divisor.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from functools import partial
 from typing import NamedTuple

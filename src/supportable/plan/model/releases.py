@@ -4,8 +4,6 @@ A release with a name, such as Windows Server 2025, gets a date in `CostModel.re
 service pack before its date or a version of another product, is forbidden by a rule that the search must not break.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from supportable.answer.life_cycle.minor_fixes import find_newest_minors

@@ -1,7 +1,5 @@
 """Moves a deployment to newer software on trial, to learn which vendors, assumptions and open questions its plan must consider."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.facts.deployment import Deployment

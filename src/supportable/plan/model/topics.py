@@ -4,8 +4,6 @@ A topic is something that a deployment uses and that a vendor has rules about; i
 entry for how one field is changed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 
 from supportable.facts.conditions import Condition, Is, Order

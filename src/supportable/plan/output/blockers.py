@@ -4,8 +4,6 @@ Such a reason is "You specified `--keep` for `nodes.os.release`." If there is no
 of requirements that cannot all be met.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 

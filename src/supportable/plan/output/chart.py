@@ -3,8 +3,6 @@
 `mermaid.py` renders the detailed chart. Text from evidence or documents appears only in escaped labels.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from textwrap import wrap
 

@@ -1,7 +1,5 @@
 """Says when the work of a plan is due, and why."""
 
-from __future__ import annotations
-
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT
 from supportable.facts.field_names import NODE_FIELD_OF

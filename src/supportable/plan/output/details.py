@@ -7,8 +7,6 @@ at all. A step changes a fact, chooses a value that comes with another change, o
 All text is printable but not escaped. Machines with the same step are grouped.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Renders a plan as detailed text: the rules behind each step, its cost, the rollout, and why there is no cheaper plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.formatting.words import and_more, capitalised, wrap_lines

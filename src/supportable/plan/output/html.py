@@ -3,8 +3,6 @@
 Colour is never the only signal. There are no `style` attributes, because the page's content security policy forbids them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Renders the deadlines of a plan as a calendar. An event is identified by the deployment, its date and its kind."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Literal
 

@@ -1,7 +1,5 @@
 """Says where a step is done and what it interrupts, as far as its procedure or its fix states that."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import StrEnum
 from typing import NamedTuple

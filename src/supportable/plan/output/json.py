@@ -6,8 +6,6 @@ the steps in phases, as the text shows them, and `path` the rollout node by node
 The number at the end of `SCHEMA` changes with every incompatible change.
 """
 
-from __future__ import annotations
-
 import json
 
 from supportable.answer.answer import Answer
@@ -79,8 +77,8 @@ def _advice(planned: Planned) -> Json:
     return {
         "until": planned.until,
         "now": _status(advice.before),
-        "phases": list(map(_phase, advice.phases, summary.phases)),
-        "meanwhile": list(map(_phase, advice.meanwhile, summary.meanwhile)),
+        "phases": list(map(_phase, advice.phases, summary.phases, strict=False)),
+        "meanwhile": list(map(_phase, advice.meanwhile, summary.meanwhile, strict=False)),
         "remaining": remaining,
         "notes": [
             *map(describe_hazard, advice.hazards),
@@ -112,9 +110,9 @@ def _phase(phase: Phase, summary: PhaseSummary) -> Json:
     return {
         "by": phase.by,
         "at_latest": phase.at_latest.day if phase.at_latest is not None else None,
-        "steps": list(map(_scheduled_step, phase.steps, summary.steps)),
-        "instead": list(map(_scheduled_step, phase.instead, summary.instead)),
-        "rebuilding": list(map(_scheduled_step, phase.rebuilding, summary.rebuilding)),
+        "steps": list(map(_scheduled_step, phase.steps, summary.steps, strict=False)),
+        "instead": list(map(_scheduled_step, phase.instead, summary.instead, strict=False)),
+        "rebuilding": list(map(_scheduled_step, phase.rebuilding, summary.rebuilding, strict=False)),
         "after": _status(phase.after),
     }
 

@@ -1,7 +1,5 @@
 """Puts the user's limits into words, and the reasons why a plan cannot stay in place."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.names import name_of

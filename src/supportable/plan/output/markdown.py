@@ -3,8 +3,6 @@
 All text is escaped, so that it cannot become markup.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.formatting.words import capitalised

@@ -4,8 +4,6 @@ A check is drawn as a decision, with a branch for an unexpected value. Node ids 
 only in escaped labels.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.formatting.mermaid import COLOURS, mermaid_label

@@ -1,7 +1,5 @@
 """The remarks below the steps of a plan."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.answer.caveats import EndKind

@@ -1,7 +1,5 @@
 """Describes the extended support that matters to a plan, and the warning that time is short."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.evidence.names import issuer_name

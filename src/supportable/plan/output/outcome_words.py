@@ -4,8 +4,6 @@ An example is "The plan depends on the questions below. Answer them and plan aga
 sentence. One that ends in a colon is followed by a list, such as the problems from `blockers.py`.
 """
 
-from __future__ import annotations
-
 from supportable.answer.output.notes import FINISH_UPGRADE
 from supportable.answer.status import NOT_COVERED, OPEN
 from supportable.evidence.names import issuer_name

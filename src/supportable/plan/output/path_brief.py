@@ -6,8 +6,6 @@ prescribes an order, or new machines are needed. A remark then replaces them, su
 The lines are printable but not escaped. `path_words.py` has the step-by-step form.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
 

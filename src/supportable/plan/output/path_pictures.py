@@ -7,8 +7,6 @@ deployment is offline.
 Positions are computed in thousandths of a per cent of the width, and returned as percentages in strings.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from fractions import Fraction
 from itertools import accumulate, groupby

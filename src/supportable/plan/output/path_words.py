@@ -4,8 +4,6 @@ All text is printable but not escaped. It is the deployment *before* a step that
 complete by then.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

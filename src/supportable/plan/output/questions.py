@@ -1,7 +1,5 @@
 """Chooses the questions below a plan: those that the user must answer, and the one for the vendors of third-party components."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.answer.notes.hints import open_question

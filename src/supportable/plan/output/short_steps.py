@@ -1,7 +1,5 @@
 """Shortens the steps of a plan to what the reader needs now."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.plan.output.step_summary import PartName, StepSummary

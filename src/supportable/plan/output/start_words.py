@@ -1,7 +1,5 @@
 """Says what a plan starts from: the releases, and the warnings of `check`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.answer import Answer

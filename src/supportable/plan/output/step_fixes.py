@@ -7,8 +7,6 @@ A topic is a feature or setting with a field `uses.NAME`. If the cost model has 
 from a rule's fix, which is then called its topic fix.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

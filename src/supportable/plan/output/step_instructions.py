@@ -1,7 +1,5 @@
 """Gathers the instructions of a step from its procedure, its rules and the plan, in the order of the work."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import chain
 

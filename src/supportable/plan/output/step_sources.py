@@ -1,7 +1,5 @@
 """Cites the documents behind a step, and says whom to ask where the vendor has none."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.answer import Answer

@@ -1,7 +1,5 @@
 """The record of a described step, and the parts of its checklist that every format shows."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from enum import StrEnum
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 It depends on where the work is done: on a new cluster beside the old one, on the hosts of virtual machines, or on the nodes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Describes a scheduled step: its title, checklist, sources and resulting status."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.answer import Answer

@@ -6,8 +6,6 @@ for both, such as the title "By 9 January 2029, when support for Windows Server 
 All text is printable but not escaped. Everything that the plan relies on without evidence is listed as a question or an assumption.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import count
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 `full.py` adds the reasons, prices, alternatives and the detailed rollout.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.answer.output.stack_text import stack_paragraph

@@ -1,7 +1,5 @@
 """Words for the values, items and work of a plan. All text is printable but not escaped."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.evidence.names import issuer_name, name_of

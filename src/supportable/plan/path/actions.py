@@ -5,8 +5,6 @@ A route is a sequence of actions. A task changes one field, and its stations are
 the station that each task has reached, or 0.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import product
 from math import prod

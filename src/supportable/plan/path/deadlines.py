@@ -7,8 +7,6 @@ that may match the deployment.
 No last date means that no end is known, not that there is none. The end of support of a release that was only assumed is ignored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 

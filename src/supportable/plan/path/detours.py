@@ -7,8 +7,6 @@ Only values that documents name are tried. Fields that an intermediate step rese
 fewest requirements unmet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -14,8 +14,6 @@ The words, which `tasks.py` defines:
   and `records` of the changes so far, of which some await a validation run.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 

@@ -7,8 +7,6 @@ A rollout has as few steps below the target level as rolling stages allow, which
 result has no stages and `blocked` gives the reason.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from enum import StrEnum

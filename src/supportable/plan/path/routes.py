@@ -4,8 +4,6 @@ Plain rolling stages are tried first. If they drop below the level of support, f
 restoring reset values, pilot nodes, and intermediate values.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -6,8 +6,6 @@ which say how far each task has come (`tasks.py`). `next_actions.py` lists the a
 The result is optimal among rolling stages; an order that alternates between nodes could be slightly shorter.
 """
 
-from __future__ import annotations
-
 from heapq import heappop, heappush
 
 from supportable.plan.path.actions import Action, ActionOrder, RolloutCost, RolloutOptions, after_validation, trace_actions

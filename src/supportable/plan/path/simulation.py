@@ -7,8 +7,6 @@ The cost of a rolling change follows from at most six deployments, whatever the 
 "the same" and "how many". A point is a state of the rollout: how far each task has come, and on how many nodes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from supportable.plan.path.actions import Action, RolloutCost, after_validation, after_work, move_node

@@ -9,8 +9,6 @@ Clauses test nodes only with "every", "some", "same" and "count". A deployment i
 total number, and sixteen nodes cost no more to evaluate than three.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

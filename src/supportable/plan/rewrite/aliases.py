@@ -4,8 +4,6 @@ An alias gets the usual key. Lines that the reader joined, such as a product and
 Nodes in another form that the reader accepts become a number or a list.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.errors import DeploymentFileError, Place

@@ -1,7 +1,5 @@
 """Gives applications new names in a deployment file that has several, as in `software: [PostgreSQL 12, MariaDB 10.11]`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

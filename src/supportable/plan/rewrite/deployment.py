@@ -6,8 +6,6 @@ list of items with fields of their own. The `kind` of a `Span` is "scalar", "ite
 This module does not validate the file; the deployment file reader does.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple, NoReturn
 

@@ -3,8 +3,6 @@
 Comments inside a removed part are kept, and a comma goes before the comment on its line.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -6,8 +6,6 @@ mark is past the following comments and blank lines.
 A round trip through ruamel.yaml 0.19 would change line endings, indentation and spaces in flow style, and drop a byte order mark and `---`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -7,8 +7,6 @@ The text is edited in place because a round trip through ruamel.yaml 0.19 loses 
 markers, and spaces in flow style.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from io import StringIO

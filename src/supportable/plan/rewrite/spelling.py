@@ -7,8 +7,6 @@ A statement is one written value, which may state several facts. The statements 
 that are still missing are added. If the result does not read back as intended, the file is refused.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

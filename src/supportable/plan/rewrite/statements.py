@@ -3,8 +3,6 @@
 One value can state several fields, as `os: RHEL 9.4` does. Outside the list of nodes it states them for every node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A topic is a feature or setting that rules speak of; its field is `uses.NAME`. A
 name, a list or a mapping. Removing `uses.live-partition-mobility` turns `uses.live-partition-mobility: true` into `false`.
 """
 
-from __future__ import annotations
-
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import topic_called
 from supportable.plan.rewrite.deployment import LocatedFile, parse_located

@@ -3,8 +3,6 @@
 JSON needs quotes around strings. Control characters and line breaks need escapes in every style.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Union

@@ -4,8 +4,6 @@ For SQL Server 2016 on Windows Server 2016 in December 2026, the advice is one m
 for each of the two. `timetable.py` makes the phases. A `solution` is what the search found, and `None` if there is none.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Hyper-V on Windows Server 2016 gets a new cluster with Windows Server 2025. Its 
 Both functions take the schedule at the start of the phase, which they leave as it is, and the steps that were `planned` for the phase.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.life_cycle.general_fixes import dated_field

@@ -4,8 +4,6 @@ SQL Server 2014 SP2 on Windows Server 2012 R2 shows why the order matters. In pl
 only then SQL Server 2022. A function that yields steps advances the schedule: a step counts as done once it is yielded.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.facts.fact import ABSENT, Known

@@ -4,8 +4,6 @@ A new release of SQL Server resets the edition, for example. If a rule needs a c
 a step of the kind `CHOOSE` for it. That is no work of its own, so it is shown with the step that causes it.
 """
 
-from __future__ import annotations
-
 from supportable.facts.builds import VERSION
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, TOPOLOGY, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS

@@ -4,8 +4,6 @@ The dates are the ends of support that `check` lists. A plan looks years ahead, 
 change, and the end of the application's update where `check` only assumes a current one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds the wanted releases whose own support has ended, so that no plan can end on them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 A result's `choice` has the new value of each fact; 0 turns a feature off.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.answer.evaluation.required_questions import fields_required

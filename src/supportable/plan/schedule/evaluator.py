@@ -1,7 +1,5 @@
 """Checks the deployments that a plan passes through, as `check` does, and caches their answers and end dates."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Sequence
 from functools import partial
 

@@ -4,8 +4,6 @@ Each step is applied to its first node alone, and that mixed cluster is checked.
 node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes

@@ -1,7 +1,5 @@
 """Finds the steps after which a system may not run. The search judges only where a plan ends, not the releases on the way."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

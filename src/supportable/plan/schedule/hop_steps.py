@@ -3,8 +3,6 @@
 The search has a step from SLES 15 SP3 to SP7, but none for the stop at SP6. That one is made here, for the same nodes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

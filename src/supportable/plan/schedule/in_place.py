@@ -1,7 +1,5 @@
 """Finds the releases that a plan without a new cluster cannot reach, and the vendor's reason."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

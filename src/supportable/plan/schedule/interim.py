@@ -4,8 +4,6 @@ Nodes with RHEL 8.6 can be updated to RHEL 8.10, or upgraded in place to RHEL 9 
 `minor_update` advances the schedule that it gets. So do `rolling_upgrade` and `upgrades_advised_by_check`, even if they find nothing.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.answer.life_cycle.minor_fixes import minors_with_fixes

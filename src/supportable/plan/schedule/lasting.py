@@ -4,8 +4,6 @@ In December 2026, SQL Server 2019 on Windows Server 2019 needs no work today. Th
 because support for Windows Server 2019 ends in January 2029.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from supportable.answer.life_cycle.end_dates import EndDate

@@ -1,7 +1,5 @@
 """The limits that a user sets for a plan."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.builds import VERSION

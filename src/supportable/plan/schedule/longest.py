@@ -4,8 +4,6 @@ The usual cause is a hypervisor, none of whose releases is supported for long en
 date are called `ending`. The search first sets them aside. Then it makes them hold as long as possible, and finally drops needless work.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection
 

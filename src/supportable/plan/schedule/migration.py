@@ -4,8 +4,6 @@ A setting that only the new release needs belongs to it too, because it could br
 udpu; knet is set on the new cluster with RHEL 10.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import dropwhile
 

@@ -3,8 +3,6 @@
 SAP HANA 2.0 SPS 05 on SLES for SAP 15 SP4 must be at version 2.00.059.17 or later before the nodes get SP7.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Nodes may differ: after "Upgrade a to Windows Server 2019", only a has changed. 
 the whole deployment.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 For RHEL 7.9, Red Hat sells selected urgent fixes until 31 May 2029. An offer applies to one product only; other problems remain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 A choice gives facts new values. A change may reset other facts: a new release has other service packs than the old one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.facts.fact import Absence, Value

@@ -4,8 +4,6 @@ Current failures are fixed first, even if a later change would remove them. In D
 a failed cluster validation gets three phases: the validation now, SQL Server by 12 October 2027, and Windows by 9 January 2029.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The result of planning, as passed to the renderers."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.gate import GateResult

@@ -3,8 +3,6 @@
 Hosts on their way from release 7 through 8 to 9 can stay on 8 until its support ends, while an expired application is replaced.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.facts.dates import add_days

@@ -4,8 +4,6 @@ The chosen values are set, and the facts that they make stale are removed: a nod
 The owner of a fact is a node, or `None` for the whole deployment.
 """
 
-from __future__ import annotations
-
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes, list_undescribed_nodes
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
 from supportable.facts.builds import NODE_BUILD

@@ -4,10 +4,8 @@
 stop: with `--in-place`, Windows Server 2016 goes to 2019 now, and on to 2022 by January 2029.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from supportable.answer.next_step import NextStep, Target
 from supportable.answer.recommendation import choose_targets
@@ -16,8 +14,6 @@ from supportable.plan.schedule.limits import NO_LIMITS, Limits
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.parts import Method
 from supportable.upgrades.releases import RELEASE_FIELD_OF
-
-_Value = TypeVar("_Value")
 
 
 class Route(NamedTuple):
@@ -135,6 +131,6 @@ def main_field(target: Target) -> str:
     return main_fact(target)[0]
 
 
-def with_its_updates(field: str, values: Mapping[str, _Value]) -> dict[str, _Value]:
+def with_its_updates[Item](field: str, values: Mapping[str, Item]) -> dict[str, Item]:
     """Return the value of a release field, and those of its service packs and other updates."""
     return {name: value for name, value in values.items() if field in (name, RELEASE_FIELD_OF.get(name))}

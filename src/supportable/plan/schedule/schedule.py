@@ -4,8 +4,6 @@ The search's solution says only where each field ends. The vendor's upgrade path
 SP6. `apply_interim_hop` applies an intermediate hop, and `finish` the last one. `carrying_out.py` decides their order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import partial
 

@@ -3,8 +3,6 @@
 The search's `PlanStep` says only which value a field gets. This record adds how the work is done, its price, and the answer after it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

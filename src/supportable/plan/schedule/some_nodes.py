@@ -1,7 +1,5 @@
 """Makes the state in which a change has reached only some nodes."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.facts.deployment import Deployment

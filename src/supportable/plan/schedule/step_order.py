@@ -3,8 +3,6 @@
 For Exchange 2010 on Windows Server 2008 R2, the cluster with Windows Server 2025 is built before the migration to Exchange SE.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from enum import IntEnum, auto
 

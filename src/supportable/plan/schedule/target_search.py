@@ -5,8 +5,6 @@ cheapest values that meet both. An `inconclusive` clause may stay unknown, becau
 question for the vendor.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A phase may be split on the way, if a small step lets the rest wait. RHEL 8.6 ne
 the update to RHEL 8.10 is due now, and the new cluster by 31 May 2029.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ The search first requires every clause to hold. Only if that fails may a clause 
 combination: only an explicit prohibition blocks a plan.
 """
 
-from __future__ import annotations
-
 from supportable.answer.answer import Answer
 from supportable.facts.conditions import Count
 from supportable.facts.field_names import OS_MINOR_RELEASE

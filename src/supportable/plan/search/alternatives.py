@@ -1,7 +1,5 @@
 """Finds the other plans that cost the same as the cheapest."""
 
-from __future__ import annotations
-
 from supportable.facts.fact import Absence, Value
 from supportable.plan.search.options import CHECK_ONLY
 from supportable.plan.search.search import NODES_MAX, Choice, Planner, SearchResult

@@ -4,8 +4,6 @@ If the user states no value for a fact, a pack's default may give the usual ones
 "doubted" if there is a sign that it is wrong; the plan then sets the value as a step.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ If only one node of a cluster is known, an identical placeholder represents the 
 `build_search_exceptions` then tells a search what these assumptions allow, and what it need not meet (`excused_requirements.py`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import NamedTuple
 

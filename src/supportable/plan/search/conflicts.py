@@ -1,7 +1,5 @@
 """Explains why there is no plan, or no cheaper one: finds a smallest set of requirements that cannot all be met."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.plan.search.search import NODES_MAX, Choice, Planner

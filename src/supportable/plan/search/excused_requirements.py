@@ -4,8 +4,6 @@ Some may stay unknown, though they must not fail. A "lifted" one may even fail: 
 covers it. Requirements are identified by their numbers in `RequirementSet`.
 """
 
-from __future__ import annotations
-
 from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field

@@ -5,8 +5,6 @@ Parts that no choice can change are folded away. The search and the solver read 
 different goal from "false": an unknown fact meets the first but not the second.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 
 from supportable.facts import conditions

@@ -3,8 +3,6 @@
 Costs are added only if they concern different facts, so the bound never exceeds the real cost.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

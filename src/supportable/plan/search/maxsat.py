@@ -8,8 +8,6 @@ A literal is the number of a variable, negative for "not". A clause is an "or" o
 The order in which variables and clauses are added decides between plans of equal cost.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from contextlib import closing
 from importlib.util import find_spec

@@ -3,8 +3,6 @@
 With `--keep nodes.os.release`, for example, the operating system is "excluded by --keep".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.fact import Absence, Fact, Value

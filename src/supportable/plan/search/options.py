@@ -5,8 +5,6 @@ A class has the values that every condition of the requirements treats alike, so
 A fact is one field of a deployment or of an item, such as a node's operating system. Its `move` says how work can change it, if at all.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any
 

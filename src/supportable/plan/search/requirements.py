@@ -5,8 +5,6 @@ search knows them. An atom is a test of one field, such as "at least 3"; the ato
 The index does not depend on a deployment, so the plans of a fleet share it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -6,8 +6,6 @@ by keeping it or giving it a value, so no state is visited twice. The heuristic 
 first plan found is a cheapest one. Cheapest does not mean fewest changes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from heapq import heappop, heappush
 from typing import NamedTuple, Protocol

@@ -4,8 +4,6 @@ A `FactRef` names a fact by its field and the item that owns it. `("nodes.os.rel
 field of the whole deployment has the owner `None`. A listing counts as a fact too: `("nodes", None)` says whether all nodes are listed.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from types import MappingProxyType
 from typing import NamedTuple

@@ -5,8 +5,6 @@ A fact is a field of the deployment or of one item, such as the operating system
 Requirements are identified by their numbers in `RequirementSet`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from supportable.facts.deployment import Deployment

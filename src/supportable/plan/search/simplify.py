@@ -4,8 +4,6 @@ The search stops at the first cheapest choice. That may set values that nothing 
 do for both. A fact that other work resets gets its new value for free, so it keeps its current one where possible.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.facts.fact import Absence, Value

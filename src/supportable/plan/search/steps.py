@@ -7,8 +7,6 @@ A plan may rely on unknown facts, but says so: a step that checks a fact lists e
 of changing the fact otherwise.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from enum import StrEnum
 from typing import NamedTuple

@@ -4,8 +4,6 @@ The pack has the issuer `you` and one requirement per field. A field of a listin
 A wanted release includes its updates: hosts on vSphere 8.0.3 have vSphere 8.0.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.evidence.names import name_of

@@ -7,8 +7,6 @@ ordinary plan for their result, and `prepend_work` joins both parts.
 A fix that must not wait for an upgrade, such as another edition, comes first in the same way.
 """
 
-from __future__ import annotations
-
 from collections.abc import Container, Mapping
 from typing import NamedTuple
 

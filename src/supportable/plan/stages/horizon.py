@@ -6,8 +6,6 @@ But 19c ends on 2029-12-31, two days before the horizon, so the search replaces 
 on a new cluster. With 2029-12-31 as the horizon, the plan follows the route.
 """
 
-from __future__ import annotations
-
 from supportable.answer.next_step import NOTICE_DAYS
 from supportable.facts.dates import add_days
 from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_RELEASE

@@ -3,8 +3,6 @@
 SAP HANA 2.0 SPS 08 needs a later service pack than SLES 15 SP3. With `--keep os`, that SPS is therefore no target.
 """
 
-from __future__ import annotations
-
 from supportable.answer.evaluation.required_questions import fields_required
 from supportable.facts.field_names import OS_MINOR_RELEASE
 from supportable.plan.schedule.advice import WorkOrder

@@ -1,7 +1,5 @@
 """Puts the changes of a plan in order, and checks the states between them."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.plan.schedule.advice import WorkOrder, list_offers, make_safe, phases_for

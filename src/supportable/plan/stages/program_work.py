@@ -8,8 +8,6 @@ SQL Server 2017 ends in October 2027, and does not run on Windows Server 2025. I
 program is due in October 2027. If it moves there today, the upgrade is due today, and comes first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ A program is any further application on the same machines. The main plan is cut 
 `program_work.py` places each program's steps between the parts, and what is due on one day becomes one phase.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 
 from supportable.answer.answer import Answer

@@ -1,7 +1,5 @@
 """The last stage of a plan: gathers everything that the output formats need in one record, so that they run no rule themselves."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import takewhile
 

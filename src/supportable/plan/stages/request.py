@@ -1,7 +1,5 @@
 """What a user asks of a plan."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import NamedTuple
 

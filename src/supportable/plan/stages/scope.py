@@ -4,8 +4,6 @@ The options of `plan`, such as `--keep`, `--want` and `--in-place`, become the c
 if the user wants only an update, such as CU15, the plan keeps the release that it belongs to.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from functools import partial
 from typing import NamedTuple

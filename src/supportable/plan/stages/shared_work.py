@@ -1,7 +1,5 @@
 """Computes once what depends only on the request and the packs, because a fleet has many plans."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Sequence
 from copy import copy
 from functools import partial

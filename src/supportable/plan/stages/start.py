@@ -1,7 +1,5 @@
 """Finds what a plan starts from: the system as the command `check` judges it, and the changes that are possible for it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ in January 2027, but it ends in January 2029, so the second search chooses a lat
 releases that `check` advises for the same system.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 In "Upgrade our PostgreSQL 13 cluster, but TimescaleDB holds us to fifteen", these are the words after "but".
 """
 
-from __future__ import annotations
-
 from supportable.evidence.names.acceptance import is_among, list_accepted_words
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import USER_INPUT, ParsedPhrase

@@ -365,7 +365,7 @@ class PackCalendar(NamedTuple):
             reasons += [(clause, "uses a table with dates, but no date was given") for clause in undatable]
         return in_force, tuple((name, reason) for name, reason in reasons if reason is not None)
 
-    def keep_not_in_force(self, as_of: str, known: str) -> "PackCalendar":
+    def keep_not_in_force(self, as_of: str, known: str) -> PackCalendar:
         """Return the part of the calendar that explains why clauses are not in force, valid for the whole period of these dates."""
         _, set_aside = self.in_force((), as_of, known)
         names = {name for name, _ in set_aside}

@@ -13,14 +13,12 @@ Clauses are nested under the conditions that they share, so one test can skip ma
 never program text. Tests compare the result with `evaluate`, which this module never imports.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Hashable, Mapping
 from functools import cached_property, lru_cache
 from types import CodeType
 from typing import Any as Anything
-from typing import NamedTuple, TypeVar, cast
+from typing import NamedTuple, cast
 
 from supportable.facts import conditions
 from supportable.facts.deployment import Deployment
@@ -32,7 +30,6 @@ CODE_FALSE, CODE_UNKNOWN, CODE_TRUE, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS = rang
 """Outcomes of a clause. Harmless: whether it applies is unknown, but where it does apply it holds."""
 
 Listings = Mapping[str, tuple[tuple[Mapping[str, Anything], ...], bool]]
-Result = TypeVar("Result")
 _MEMO_MAX = 4096
 
 
@@ -98,7 +95,7 @@ class Compiled(_CompiledParts):
     __ne__ = object.__ne__
     __hash__ = object.__hash__
 
-    def cached_result(self, make: Callable[..., Result], *arguments: Hashable) -> Result:
+    def cached_result[Result](self, make: Callable[..., Result], *arguments: Hashable) -> Result:
         """Return `make(pack, *arguments)`, which is computed once and then stored with this compiled pack."""
         key = (make, *arguments)
         if key not in self._derived:

@@ -1,7 +1,5 @@
 """Formats conditions for reports and explanations, one test per line."""
 
-from __future__ import annotations
-
 from supportable.facts.conditions import All, Always, Any, Condition, Count, Every, InMatrix, Is, Not, Order, Present, Same, Some
 from supportable.facts.fact import spell_value
 from supportable.facts.truth import FALSE, TRUE, UNKNOWN

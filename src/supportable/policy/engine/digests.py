@@ -4,8 +4,6 @@ So the text that is hashed must never change. It looks like a `repr`, but is wri
 A pack's `rewritten.yaml` lists digests that mean the same. Imported dates and a topic rule's own quotation are no part of a digest.
 """
 
-from __future__ import annotations
-
 from supportable.facts.conditions import All, Always, Any, Count, Every, InMatrix, Is, Matrix, Not, Order, Present, Same, Some
 from supportable.facts.dates import ValidityPeriod
 from supportable.facts.fact import ABSENT

@@ -54,7 +54,7 @@ class Fix(NamedTuple):
     text: str
     effects: Effects = NOT_STATED
 
-    def begin_with(self, words: str) -> "Fix":
+    def begin_with(self, words: str) -> Fix:
         """Return the fix with some words before all that it says."""
         if self.effects.first:
             return self._replace(effects=self.effects._replace(first=f"{words} {self.effects.first}"))

@@ -1,7 +1,5 @@
 """Which clauses give end-of-support dates, and the part of a pack that consists of them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 from supportable.facts.conditions import Matrix

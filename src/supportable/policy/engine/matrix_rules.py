@@ -7,8 +7,6 @@ Each rule gets the cells of one column as ordinary conditions. So it is selected
 column does not end its waivers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ placeholders has no value. Elsewhere, a missing value makes the sentence unusabl
 A range, `{first} to {last}`, is one value if both are the same.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

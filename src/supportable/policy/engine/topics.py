@@ -5,8 +5,6 @@ field (`facts/topic_fields.py`). A rule becomes a clause only if all its topics 
 thousand unknown findings. Any other topic that such a clause tests counts as unused.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import cached_property, lru_cache
 from typing import Any

@@ -4,8 +4,6 @@ The parser sees one entry at a time. This finds what needs the whole pack, such 
 the nodes that is tested outside `every` and `some`. A *listing* is a list in a deployment, such as its nodes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.errors import ErrorDetail, Place, nearest

@@ -7,8 +7,6 @@ Class 0 is that of an unknown fact. A known or absent value also falls into it i
 version is compared by order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 

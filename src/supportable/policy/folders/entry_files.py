@@ -1,7 +1,5 @@
 """Edits the entries for releases in a vocabulary file. Only entries that have changed are written again, so comments stay."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

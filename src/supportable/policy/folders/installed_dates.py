@@ -62,7 +62,7 @@ def read_replacements(file: Path | None) -> tuple[DateUpdate, ...]:
         import json
 
         format_name, checksum, entries = json.loads(data)
-    except (OSError, ValueError, TypeError):
+    except OSError, ValueError, TypeError:
         return ()
     if format_name != _FORMAT or checksum != fingerprint(entries):
         return ()

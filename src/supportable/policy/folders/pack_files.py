@@ -1,7 +1,5 @@
 """Where packs are, and which files a pack has."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Sequence

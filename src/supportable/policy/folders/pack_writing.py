@@ -4,8 +4,6 @@ Not every system can swap two folders in one step. The old one is therefore rena
 dies before the new one is in place.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import Mapping

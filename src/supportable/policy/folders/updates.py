@@ -3,8 +3,6 @@
 After an upgrade of the program, a built-in pack may be newer than an installed one. The newer revision is used.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Replaces references such as `@endoflife-rhel/9/support+1` in the files of a pack by the dates in the entries for releases."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -8,8 +8,6 @@ This is written into the conditions when a pack is loaded, so the evaluators kno
 before, so waivers stay valid.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import TypeGuard
 

@@ -4,8 +4,6 @@ A *clause* is one cited rule of a document; `docs/packs/language.md` describes i
 contain, for the parser and for the JSON Schema. Mistakes are added to `problems`, and parsing continues, to report all.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.facts.conditions import All, Always, Condition

@@ -1,7 +1,5 @@
 """Parses a pack's `asked.yaml`: further example questions for search, kept apart so that the clause files stay short."""
 
-from __future__ import annotations
-
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode
 from supportable.policy.engine.clauses import Pack

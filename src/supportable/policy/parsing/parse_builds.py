@@ -1,7 +1,5 @@
 """Parses the vocabulary key `builds`, and makes the derived facts and current builds that follow from it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.facts import builds

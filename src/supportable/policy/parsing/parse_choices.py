@@ -1,7 +1,5 @@
 """Parses the vocabulary key `choices`: the answers that the interview offers when it asks for a field."""
 
-from __future__ import annotations
-
 from supportable.facts.fact import ABSENT
 from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlMapping

@@ -1,7 +1,5 @@
 """Parses the `collect` of a field or listing, and the `platforms` that it refers to: how to find a fact."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from supportable.facts.collection_methods import ASK, CollectionMethod, describe_methods

@@ -1,7 +1,5 @@
 """Parses the vocabulary keys `component_kinds`, such as antivirus, and `third_party_products`, the known products of those kinds."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from supportable.facts.component_tables import ComponentKind, FieldValues, Product, slug

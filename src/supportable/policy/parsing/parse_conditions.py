@@ -1,7 +1,5 @@
 """Parses conditions. An invalid one is reported and becomes `never`, so that parsing can continue."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 

@@ -1,7 +1,5 @@
 """Parses the vocabulary keys that say what is usual: `defaults`, `ordinary_topics`, `traps` (common mistakes) and `fewest_nodes`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.facts.fact import ABSENT

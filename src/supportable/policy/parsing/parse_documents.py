@@ -1,7 +1,5 @@
 """Parses the `documents` of `pack.yaml`: the vendor's texts that clauses cite, with their addresses and dates."""
 
-from __future__ import annotations
-
 from supportable.facts.dates import UNDATED, ValidityPeriod, is_date
 from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar

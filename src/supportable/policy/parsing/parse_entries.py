@@ -1,7 +1,5 @@
 """Helpers for parsing the entries of vocabulary tables: keys, ranks, fields and values."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.errors import Place

@@ -5,8 +5,6 @@ examples:
     - {cluster: {service: mscs}, nodes: [{hypervisor: vmware}]}
 """
 
-from __future__ import annotations
-
 from supportable.facts.dates import is_date
 from supportable.files.yaml_checks import Problems, check_keys, place_of
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode

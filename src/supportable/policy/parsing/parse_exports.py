@@ -1,7 +1,5 @@
 """Parses the vocabulary key `exports`: the column headers by which the exports of inventory tools are recognised and read."""
 
-from __future__ import annotations
-
 import re
 
 from supportable.files.yaml_checks import Problems, check_keys, place_of

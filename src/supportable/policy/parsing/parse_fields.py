@@ -4,8 +4,6 @@ A *field* is a property of a deployment, such as `cluster.fencing_enabled`. A *t
 field whose name begins with `uses.`. A *listing* is a list in it, such as its nodes. `docs/packs/vocabulary.md` describes the keys.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

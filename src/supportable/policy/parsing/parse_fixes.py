@@ -3,8 +3,6 @@
 A *cause* is one reason why a field may have the wrong value, with its own message and fix.
 """
 
-from __future__ import annotations
-
 from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.fixes import NOT_STATED, Effects, Fix, FixesFor, Impact

@@ -4,8 +4,6 @@ Each column is a field, and each row a combination that the vendor lists, perhap
 other combination. Rows are written out (`rows`), taken from the dates of releases (`rows_from`), or generated (`monthly_rows`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

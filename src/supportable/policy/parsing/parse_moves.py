@@ -7,8 +7,6 @@ A *move* says how a field can be changed. This one is an upgrade, and only to a 
 A field with `given` has no move. A cost model file has entries of the same form.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.facts.conditions import Condition, InMatrix, Is, walk

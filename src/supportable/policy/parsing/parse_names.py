@@ -7,8 +7,6 @@ An entry under `values` is a single value, or a *family*: the releases of one pr
 Its *series* is the name with a gap for the number, which serves every release that has no name of its own.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

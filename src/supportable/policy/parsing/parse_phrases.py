@@ -1,7 +1,5 @@
 """Parses the vocabulary keys `phrases`, `parts`, `implied`, `pairs`, `terms`, `context` and `synonyms`, and the phrases of `topics`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache

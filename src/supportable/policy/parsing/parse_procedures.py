@@ -8,8 +8,6 @@ An entry is about a change of one `field`, from a deployment that fits `before` 
       - do: Upgrade OpenShift and its Virtualization Operator to the same release.
 """
 
-from __future__ import annotations
-
 from supportable.facts.fact import Absence
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS

@@ -1,7 +1,5 @@
 """Parses the small vocabulary tables about products, such as `makers` and `minor_releases`. Their records are in `policy/tables/`."""
 
-from __future__ import annotations
-
 from supportable.facts.conditions import Condition
 from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_RELEASE
 from supportable.facts.fields import FIELDS

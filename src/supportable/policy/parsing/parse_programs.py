@@ -7,8 +7,6 @@ The vocabulary key `programs` has products that only have dates, and no rule:
 A family of releases that is `listed_in` a user's file has a rule. It is in the table too, so that its installers' names are found.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.facts.dates import is_date

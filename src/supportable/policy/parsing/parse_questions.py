@@ -1,7 +1,5 @@
 """Parses the vocabulary keys `involved`, `questions`, `node_differences`, `not_covered`, `ask_first` and `ask_last`."""
 
-from __future__ import annotations
-
 from supportable.facts.conditions import Any
 from supportable.facts.fields import FIELDS
 from supportable.files.yaml_checks import Problems, place_of, typo_hint

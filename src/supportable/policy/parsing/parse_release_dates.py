@@ -7,8 +7,6 @@ An entry under `values` or `numbered_releases` says when a release came `out`, a
 A table with `rows_from: {until: support}` then has a row for that release, which lasts until 2022-08-24.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 

@@ -1,7 +1,5 @@
 """Parses a pack's `rewritten.yaml`: for each rule that was rewritten without a change of meaning, the digests that mean the same."""
 
-from __future__ import annotations
-
 import re
 
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint

@@ -1,7 +1,5 @@
 """Parses `shown_as` in the entries for releases and their families: the texts by which evidence identifies an operating system."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -5,8 +5,6 @@ Here the name of a resource agent shows the application:
     {agent: ocf:heartbeat:oracle, application: oracle-database, source: "ClusterLabs/resource-agents, heartbeat/oracle"}
 """
 
-from __future__ import annotations
-
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.signs import KINDS, Sign

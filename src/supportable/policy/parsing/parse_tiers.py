@@ -3,8 +3,6 @@
 Each tier has a `level` on the scale that all vendors share: `full`, `limited` or `unsupported`.
 """
 
-from __future__ import annotations
-
 from supportable.files.yaml_checks import Problems, check_keys, place_of, typo_hint
 from supportable.files.yaml_nodes import YamlMapping
 from supportable.policy.engine.case_conditions import CASE_CONDITIONS

@@ -7,8 +7,6 @@ A *topic* is something that a system uses. With this key, the topic `oracle-exte
 A topic may have a number or version of its own. `FIELD: $1` gives a field that value, and is parsed as `TopicValue.VALUE`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.facts.conditions import Condition

@@ -5,8 +5,6 @@ the verdict at a tier. Rules come in *groups*, the entries of `parts`. A group s
 the *parent* clause that it is `of`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.facts.conditions import All, Always, Condition, Matrix

@@ -1,7 +1,5 @@
 """Helpers that read strings, lists and mappings from pack files, and report values of the wrong type."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.facts.dates import is_date

@@ -1,7 +1,5 @@
 """Parses the vocabulary keys `current_builds` and `known_releases`."""
 
-from __future__ import annotations
-
 from supportable.facts.fields import FIELDS
 from supportable.facts.versions import version_key
 from supportable.files.yaml_checks import Problems, check_keys, place_of

@@ -5,12 +5,10 @@ One pack may use the fields, values and topics of another, so all packs are pars
 Two built-in packs, or two of the user's, may not define one name. One of each may: see `facts/shared_names.py`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from functools import partial
-from typing import Concatenate, NamedTuple, ParamSpec, TypeVar
+from typing import Concatenate, NamedTuple
 
 from supportable.errors import PackError
 from supportable.facts.catalogue import BUILT_IN, SHIPPED, Scope, Vocabulary, active_scope
@@ -53,8 +51,6 @@ from supportable.policy.parsing.parse_versions import CURRENT_BUILDS, KNOWN_RELE
 from supportable.policy.tables.moves import CHANGES, COMPATIBILITY
 
 _Parser = Callable[[YamlMapping, Problems], Sequence[object]]
-_Arguments = ParamSpec("_Arguments")
-_Entry = TypeVar("_Entry")
 
 
 class _TableFormat(NamedTuple):
@@ -161,9 +157,9 @@ class _VocabularyFiles(NamedTuple):
     issuer: str
     files: list[YamlMapping]
 
-    def collect(
-        self, parse: Callable[Concatenate[YamlMapping, _Arguments], Iterable[_Entry]], *args: _Arguments.args, **kwargs: _Arguments.kwargs
-    ) -> Iterator[_Entry]:
+    def collect[**Arguments, Entry](
+        self, parse: Callable[Concatenate[YamlMapping, Arguments], Iterable[Entry]], *args: Arguments.args, **kwargs: Arguments.kwargs
+    ) -> Iterator[Entry]:
         """Call a parser with each file and these further arguments, and yield all entries."""
         for file in self.files:
             yield from parse(file, *args, **kwargs)

@@ -4,8 +4,6 @@ A description stands beside its parser, which refuses any other key. `authoring/
 descriptions. They validate no value: the parser reads each one, and reports what is missing or wrong in its own words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 The file never affects a verdict. An answer takes only the names of missing documents and of tested rules from it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The vocabulary table `causes`: why a field has the wrong value, with the fix for that reason, for the rules of all vendors."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition

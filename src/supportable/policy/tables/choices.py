@@ -1,7 +1,5 @@
 """The tables `choices`, `ask_first` and `ask_last` of the vocabularies: what an interview asks, and which answers it offers."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The column names of inventory tools' exports, from the vocabulary key `exports`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import NamedTuple

@@ -37,7 +37,7 @@ class FieldMove(NamedTuple):
     after: tuple[str, ...] = ()
     successors: tuple[tuple[str, str], ...] = ()
 
-    def limit_to(self, offered: tuple[Value | Absence, ...]) -> "FieldMove":
+    def limit_to(self, offered: tuple[Value | Absence, ...]) -> FieldMove:
         """Return the move, limited to the values that fixes offer. If `to` has none of them, it stays as it is: it may be the user's."""
         # In `to`, "none" would evade every rule on the field, so a fix can offer it without that.
         allowed = tuple(value for value in offered if not self.to or value in self.to or isinstance(value, Absence))

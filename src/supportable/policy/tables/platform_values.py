@@ -1,7 +1,5 @@
 """The vocabulary table `platform_values`: values that work only on some platforms."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.conditions import Condition

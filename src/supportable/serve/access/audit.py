@@ -4,8 +4,6 @@ An entry is written in the same transaction as the action that it records, and s
 holds no secret, no query string of a URL, and no free text of a support case, which must stay erasable.
 """
 
-from __future__ import annotations
-
 import time
 from collections import Counter
 from datetime import timedelta

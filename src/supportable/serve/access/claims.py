@@ -6,8 +6,6 @@ Claims are the provider's statements about whoever signed in. `groups_claims` na
 Person(account='https://id.example 17', name='Eva', email='', groups=('dba',), seen_at='')
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

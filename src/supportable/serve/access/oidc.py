@@ -5,8 +5,6 @@ the provider's statements about the person, such as name and groups. In between,
 so any server can finish it, and no other browser can.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

@@ -4,8 +4,6 @@ Roles, tokens and recipients of notifications can be limited to owners. Names ar
 itself. A role for `web` thus sees nothing of `Web`, and only these warnings say why.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 
 from supportable.serve.access.roles import Requester

@@ -4,8 +4,6 @@ The sign-in provider says which groups a person is in, and the configuration giv
 not the roles, so that a changed configuration applies at once.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable

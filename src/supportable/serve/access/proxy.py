@@ -3,8 +3,6 @@
 Those headers count only if the request also has the secret that proxy and server share: any local user could send them to loopback.
 """
 
-from __future__ import annotations
-
 from hmac import compare_digest
 
 from starlette.datastructures import Headers

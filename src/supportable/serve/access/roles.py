@@ -9,8 +9,6 @@ False
 False
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 VIEWER, ENGINEER, ADMINISTRATOR = "viewer", "engineer", "administrator"

@@ -7,8 +7,6 @@ A token that reports to a deployment can outlast its maker's rights: when the de
 *handed over*, and from then on belongs to the system. It can still do nothing but report there.
 """
 
-from __future__ import annotations
-
 from supportable.serve.access import people, visibility
 from supportable.serve.access.roles import OPERATOR, TOKEN_RIGHTS, Requester
 from supportable.serve.config import Settings

@@ -8,8 +8,6 @@ among the systems. A support case belongs to the owner of the deployment that it
 command line has no owner.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from supportable.serve.access.roles import Requester

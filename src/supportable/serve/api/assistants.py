@@ -4,8 +4,6 @@ The general tools come from `supportable.mcp`. This module adds two for the stor
 `get_system`, which `system_tools.yaml` describes to the assistant. Replies are cut to a size limit, unless the caller asks for more.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import cache, partial

@@ -1,7 +1,5 @@
 """The API for the audit log, which records who signed in, was refused, or changed something."""
 
-from __future__ import annotations
-
 from starlette.responses import Response
 
 from supportable.serve.access import audit

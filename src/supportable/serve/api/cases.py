@@ -7,8 +7,6 @@ Responses to writes contain no names or free text: they are stored for a day, in
 erasure of a person's data. The handlers' names and docstrings are published in the OpenAPI document.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

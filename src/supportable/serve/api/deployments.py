@@ -6,8 +6,6 @@ deployment. Each later change to its facts adds a numbered *reading* (the use ca
 The handlers' names and docstrings are published in the OpenAPI document.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any

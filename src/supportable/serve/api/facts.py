@@ -1,7 +1,5 @@
 """Writes what is known about a system as the `facts` of a reply: plain values which, sent to `/judgements`, give the same answer."""
 
-from __future__ import annotations
-
 from supportable.answer.assuming.missing_nodes import fill_missing_nodes
 from supportable.evidence.exported_values import values_from
 from supportable.evidence.names.main_application import can_be_main

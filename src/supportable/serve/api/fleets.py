@@ -4,8 +4,6 @@ A newer export that looks wrong is *held*: stored, but not used until somebody c
 The handlers' names and docstrings are published in the OpenAPI document.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from starlette.responses import Response

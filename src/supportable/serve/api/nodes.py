@@ -4,8 +4,6 @@ A node either has a token for one deployment, or enrols with a shared token and 
 The handlers' names and docstrings are published in the OpenAPI document.
 """
 
-from __future__ import annotations
-
 from starlette.responses import Response
 
 from supportable.serve.api.replies import TENANT_PATH, reply

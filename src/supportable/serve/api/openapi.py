@@ -8,8 +8,6 @@ validate them, and responses by `schemas.yaml` and the library's JSON schemas. `
 - `any_of`: inputs of which at least one must be sent. With `only_one`, exactly one; with `may_be_empty`, an empty value counts.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping, Sequence

@@ -3,8 +3,6 @@
 A list comes in pages of the form `{"items": [...], "next": ADDRESS}`, where `next` is null on the last page.
 """
 
-from __future__ import annotations
-
 import json
 from base64 import b64decode, urlsafe_b64encode
 from collections.abc import Callable, Iterable, Mapping

@@ -4,8 +4,6 @@ One cluster can arrive from two sources, and then appears as two systems, which 
 The handlers' names and docstrings are published in the OpenAPI document.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from starlette.responses import Response

@@ -4,8 +4,6 @@ Lists show stored answers, which are renewed in the background; `pending` in a r
 The handlers' names and docstrings are published in the OpenAPI document.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

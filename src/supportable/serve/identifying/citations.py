@@ -9,8 +9,6 @@ Two kinds of source are *live*, which means that they are sent again and again: 
 Origin(folder='(fleet)/f7', place='key db1')
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 from urllib.parse import quote
 

@@ -4,8 +4,6 @@ A deployment is all facts about one cluster or machine. They can come from sever
 fleet (an uploaded inventory). Each source is reduced to its names, a `ClusterIdentity`, and `compare_identities` compares two of those.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ A new node is a known one, or takes the place of a placeholder such as `node 2`,
 A node is never dropped without confirmation, because its problems would disappear with it.
 """
 
-from __future__ import annotations
-
 import re
 from functools import partial
 

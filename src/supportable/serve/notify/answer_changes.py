@@ -5,8 +5,6 @@ with lines for each new problem and its fix, for what the nodes disagree on, and
 `moved_date_events` tells of each end of support that a policy update has moved.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple

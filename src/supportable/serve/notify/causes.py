@@ -4,8 +4,6 @@
 words it for a notification, such as "a policy update" or "a report of the node db1".
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.serve.storage.database import Database

@@ -5,8 +5,6 @@ Users' text goes only into elements that are shown as they are: Slack's rich tex
 channel, or pose as a link.
 """
 
-from __future__ import annotations
-
 import html
 import json
 from collections.abc import Iterator, Sequence

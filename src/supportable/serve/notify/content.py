@@ -6,8 +6,6 @@ changed", a count, a link to the list, and an *item* for each of the first event
 Names and other users' text are cut to a length, and control characters are escaped, so each stays on one line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any
 from urllib.parse import urlencode

@@ -4,8 +4,6 @@ It says what the overview page says about the recipient's systems (their *standi
 change since last week. The next three ends of support follow.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 

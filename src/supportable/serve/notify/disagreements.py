@@ -6,8 +6,6 @@ The stored answer only shows that such a fact is unknown. The values are in the 
 Nodes that differ in a fact of their own, such as the operating system, dispute nothing. They get this sentence if a problem is about it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 

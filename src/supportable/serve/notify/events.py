@@ -7,8 +7,6 @@ A *mark* is a small note that keeps an event from being found twice. It has a ki
 of each support case has been read.
 """
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Iterable, Mapping

@@ -6,8 +6,6 @@ Recipients of all systems get one event with the details. Those who are limited 
 fleet, without the details, which may be about other owners' rows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from urllib.parse import quote, urlencode
 

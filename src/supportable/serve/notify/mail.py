@@ -4,8 +4,6 @@ It logs in with a password, or with OAuth's client credentials and XOAUTH2, as M
 The headers are written here and not by `email.message`, which would decode RFC 2047 words that it finds in users' text.
 """
 
-from __future__ import annotations
-
 import json
 import smtplib
 import time
@@ -170,6 +168,6 @@ def _access_token(oauth: OAuthClient, notifications: NotificationSettings) -> st
 def _parse_json_object(body: bytes) -> dict[str, Any]:
     try:
         parsed = json.loads(body)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return {}
     return parsed if isinstance(parsed, dict) else {}

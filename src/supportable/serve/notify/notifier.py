@@ -5,8 +5,6 @@ marked as sent after it was accepted; a crash in between repeats it with the sam
 with the lock does all of this.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections.abc import Iterator, Sequence

@@ -6,8 +6,6 @@ paused for an hour.
 A message never changes once it is written, so a repeat has the same id and content. Its content is erased when it has been sent.
 """
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """One POST request to an address of the configuration, with a time limit for the whole exchange. Redirects are not followed."""
 
-from __future__ import annotations
-
 import socket
 import ssl
 import time

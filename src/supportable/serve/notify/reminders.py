@@ -4,8 +4,6 @@ The table `outbox_reminders` has the last reminder for each system and end date.
 that arrives 80 days before the date gets the 90-day reminder, and not the 180-day one too. A new owner gets the current reminder again.
 """
 
-from __future__ import annotations
-
 from datetime import date
 
 from supportable.answer.endings import name_deadline

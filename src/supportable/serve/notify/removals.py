@@ -3,8 +3,6 @@
 The problem may well still exist, so its disappearance must not pass for a fix.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from urllib.parse import urlencode
 

@@ -4,8 +4,6 @@ A person can accept a problem as a risk until a date: for one system, for all sy
 `system` and `owner` are empty where it is not limited to one.
 """
 
-from __future__ import annotations
-
 from supportable.formatting.words import day_in_words
 from supportable.serve.notify import events
 from supportable.serve.notify.events import RISK_RETURNED, Event

@@ -8,8 +8,6 @@ A recipient can be limited to the systems of some owners (teams or customers). I
 happened, and still is when the message is written. Counts and links are made from those events alone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime, timedelta
 from typing import NamedTuple

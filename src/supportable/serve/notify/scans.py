@@ -4,8 +4,6 @@ The notifier calls the `scan_` functions at intervals. A node that has not repor
 announced only once. So each event is stored in one transaction with a *mark*: a note in the database that says it was seen.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from datetime import timedelta
 from hashlib import sha256

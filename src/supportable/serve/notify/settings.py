@@ -4,8 +4,6 @@ An entry of `recipients` such as `{mail: dba@example.com, owners: [Databases], s
 team or customer that a system belongs to. The readers add each mistake to `problems` and go on, so that one run reports them all.
 """
 
-from __future__ import annotations
-
 import re
 import ssl
 from base64 import b64decode
@@ -183,7 +181,7 @@ def _ca_file(section: YamlMapping, problems: Problems) -> str | None:
     try:
         path = str((Path(place.file).parent / name).absolute())
         ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT).load_verify_locations(path)
-    except (OSError, ValueError):
+    except OSError, ValueError:
         problems.add("the file of `ca_file` cannot be read, or holds no certificate", place, "give the path of a PEM file")
         return None
     return path

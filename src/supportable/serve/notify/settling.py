@@ -8,8 +8,6 @@ A row of a fleet (an uploaded inventory) can be *joined* into a deployment that 
 itself. It waits in the same table, so that a new deployment can be compared with what was last announced about its parts.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from datetime import timedelta

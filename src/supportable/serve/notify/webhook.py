@@ -3,8 +3,6 @@
 With a secret it is signed as Standard Webhooks 1.0.0 specifies (standardwebhooks.com).
 """
 
-from __future__ import annotations
-
 import hmac
 import json
 import re

@@ -4,8 +4,6 @@ A deployment is all facts about one cluster or machine, and its answer says whet
 answer, the date on which it is due to be judged again, and its `AnswerBasis`: the date, and digests of the facts and policies.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Iterator, Sequence
 from contextlib import suppress

@@ -10,8 +10,6 @@ It is the earliest of three kinds of date. A *pack* holds one vendor's rules (*c
 3. The dates of table rows. A row counts only for deployments that it concerns, and that a rule with its table can apply to.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import cache, lru_cache

@@ -4,8 +4,6 @@ The facts about one cluster or machine go in, with the packs (the vendors' rules
 of a full check, but lacks details that no summary shows, such as the passed checks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from typing import NamedTuple

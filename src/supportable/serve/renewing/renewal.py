@@ -12,8 +12,6 @@ There is no queue. Work is found by such comparisons, so a crash loses nothing. 
    work is only noted, so that pages can show it as pending.
 """
 
-from __future__ import annotations
-
 import logging
 import time
 from collections.abc import Callable, Iterable, Sequence

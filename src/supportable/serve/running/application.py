@@ -1,7 +1,5 @@
 """Assembles the ASGI application from the routes of all pages and of the API. A new module with `ROUTES` is added here."""
 
-from __future__ import annotations
-
 from starlette.requests import Request
 from starlette.responses import Response
 

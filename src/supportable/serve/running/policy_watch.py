@@ -8,8 +8,6 @@ Packs (the folders with a vendor's rules) are loaded once per process, so only a
    connections wait and are not refused.
 """
 
-from __future__ import annotations
-
 import logging
 import os
 import signal

@@ -4,8 +4,6 @@ When the vendors' policies change, `policy_watch` starts the same command twice 
 place of this process, from which it inherits the listening socket.
 """
 
-from __future__ import annotations
-
 import gc
 import socket
 import tempfile

@@ -1,7 +1,5 @@
 """The systemd unit that runs the console for one user."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.files.systemd import command_line

@@ -6,8 +6,6 @@ cluster's name from "web" to "shop", `changes_between` gives one `FactChange` fr
 `revert_step` works like reverting a commit: values that later steps changed again are left alone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

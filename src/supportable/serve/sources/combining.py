@@ -13,8 +13,6 @@ They work on a `StoredEvidence`, whose facts are in `.reading.deployment`. A *li
 one member. `Listing(items)` makes a *partial* list: it cites no source, and does not claim that there are no other items.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import partial, reduce
 from typing import NamedTuple

@@ -4,8 +4,6 @@ An uploaded file or a description may be much older than the day on which it was
 and neither is certainly newer, the fact is unknown until a user chooses. `entered_facts.py` records such a `Dispute`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import StrEnum
 from typing import NamedTuple

@@ -5,8 +5,6 @@ uploaded file or a description may be much older than its upload. If neither sid
 `Dispute`, and the fact is unknown until a user chooses. `evidence/node_reports/precedence.py` says which is newer.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

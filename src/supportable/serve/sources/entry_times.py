@@ -3,8 +3,6 @@
 A fact that was entered in step 2, and is the same in every step since, has the time of step 2.
 """
 
-from __future__ import annotations
-
 from supportable.facts.fact import Fact
 from supportable.serve.sources.entered_facts import EntryTimes, list_entered_facts, make_entry_time
 from supportable.serve.sources.readings import DeploymentStore, SourceStep

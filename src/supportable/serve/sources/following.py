@@ -4,8 +4,6 @@ For example, a new export changes a row that is a source of a deployment, and a 
 queue: `list_tasks` compares what deployments last took over with what is stored now, so a crash loses no work.
 """
 
-from __future__ import annotations
-
 import logging
 from collections.abc import Callable
 from functools import partial

@@ -9,8 +9,6 @@ lies on top of them: see `combining.py`. In the code, `readings` loads and saves
 is a set of facts with their sources. `with_live_sources` puts the given facts on top of a deployment's present live sources.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -7,8 +7,6 @@ A *part* (`JoinedPart`) is a row or another deployment that is joined into the d
 were last taken over. `combining.py` says which source wins.
 """
 
-from __future__ import annotations
-
 import json
 
 from supportable.evidence.read import Reading

@@ -5,8 +5,6 @@ is only a `JoinOffer`: both have a node app1, but in different domains. `compare
 has split or declined to join are "kept apart", and match no more.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 

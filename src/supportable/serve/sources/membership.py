@@ -8,8 +8,6 @@ A report that still fits the old cluster, such as one with a new cluster name or
 A *deployment* is a saved cluster, and only those of the node's owner are looked at.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from enum import Enum, auto
 from typing import NamedTuple

@@ -9,8 +9,6 @@ is newer, of whichever machine. A report's *record* (`NodeReport`) has its machi
 of it counts. A fact *cites* the files that it came from. `entered_facts.py` deals with sources that are no reports.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.node_reports.items import ItemScope, ReportItem, describe_item

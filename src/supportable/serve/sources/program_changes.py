@@ -6,8 +6,6 @@
 [('Tomcat 9', None), ('MySQL 5.7', 'MySQL 8.4')]
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

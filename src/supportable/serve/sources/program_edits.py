@@ -8,8 +8,6 @@ Those are read anew with every step, so a program that somebody removed would be
   so both applications go on following it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from supportable.evidence.names.main_application import is_main, prefer_as_main, read_program, without_main

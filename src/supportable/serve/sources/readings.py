@@ -4,8 +4,6 @@ A *deployment* is one saved cluster or machine. Its history is a sequence of *re
 they were after one step. An upload writes reading 1, a correction reading 2, and the last reading is the current state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from enum import StrEnum
 from hashlib import sha256

@@ -10,8 +10,6 @@ in answer_terms; and `s`, which is one system, or in answer_owners all systems w
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 

@@ -13,8 +13,6 @@ So 1,000 equal rows of a fleet share one row of `answers`, and a count need not 
 the number of those systems that are joined into a deployment, which lists show in their place (`joined.py`).
 """
 
-from __future__ import annotations
-
 import re
 import time
 from collections import Counter

@@ -4,8 +4,6 @@ A backup is a zip of SQLite files, whichever database it came from, so it can be
 One has the console's tables, one the cases, and one the tokens that return only on request (`backup_tokens.py`).
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import tempfile
@@ -141,7 +139,7 @@ def _unpack(backup: Path, below: Path | None) -> Iterator[Folder]:
                         shutil.copyfileobj(source, file)
                         file.flush()
                         os.fsync(file.fileno())
-        except (zipfile.BadZipFile, KeyError, zlib.error, EOFError, RuntimeError, ValueError):
+        except zipfile.BadZipFile, KeyError, zlib.error, EOFError, RuntimeError, ValueError:
             hint = "specify a file that `supportable serve backup` wrote; nothing was changed"
             raise StoreError(f"`{backup}` is not a backup of a console, or is damaged", None, hint) from None
         yield folder

@@ -6,8 +6,6 @@ rows of `keys` that are tokens go into a further SQLite file, with the same colu
 Versions up to 0.8.0 neither write nor read that file. Whichever version restores a backup, no other token returns unasked.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from sqlite3 import Row
 from typing import NamedTuple

@@ -9,8 +9,6 @@ fleet, every_row, ids, change and run.
 
 # ruff: noqa: S608 - statements are built from constant parts; values are always bound
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.serve.storage.database import Database

@@ -12,8 +12,6 @@ The date of a live report is not stored with the facts, because a report that ch
 `dates_of_reports` reads it from the table of reports.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 

@@ -6,8 +6,6 @@ changes, and into notifications. For example, a row that the latest export of a 
 An `AnswerBasis` is what answers were computed from: facts, mapping, date and policies.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cache
 from typing import NamedTuple

@@ -11,8 +11,6 @@ Such a name is replaced by a *pseudonym*: `hidden-` and twelve hex digits, compu
 True
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 Without PostgreSQL, the folder has two SQLite files: the console's own tables, and the *store* of support cases.
 """
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Iterator
 from contextlib import closing, contextmanager

@@ -6,8 +6,6 @@ Systems with the same answer share one row `a` of `answers`, and the queries rea
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 from supportable.answer.groups import Group

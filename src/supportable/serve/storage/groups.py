@@ -10,8 +10,6 @@ The group changes as days pass, so it is not stored.
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.groups import Group

@@ -3,8 +3,6 @@
 The fleet keeps its previous files meanwhile. The export is held until somebody confirms or discards it, or a usable one arrives.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import StrEnum
 from pathlib import Path

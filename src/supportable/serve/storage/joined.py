@@ -10,8 +10,6 @@ So that counts can leave joined systems out, the column `kept` of `answers` and 
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Sequence
 from sqlite3 import Row

@@ -7,8 +7,6 @@ its first bundle of evidence with an `enrol` token.
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
-from __future__ import annotations
-
 from datetime import timedelta
 from hashlib import sha256
 from secrets import token_urlsafe

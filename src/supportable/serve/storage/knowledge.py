@@ -11,8 +11,6 @@ names of the files. The files themselves are not stored, because they may contai
 JSON that earlier versions stored must still load, so all keys that are read with `get` may be missing.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple

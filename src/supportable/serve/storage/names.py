@@ -7,8 +7,6 @@ In the queries, `s` is a system, `a` its answer, and `r` its source: the fleet o
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import NamedTuple
 

@@ -9,8 +9,6 @@ a position is unique. Each follows indexes, so that the first page of a long lis
 An answer's id begins with the rank of its status, and `folded` is a system's name in lower case.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.serve.storage.groups import NEXT_END

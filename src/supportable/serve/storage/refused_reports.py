@@ -4,8 +4,6 @@ It has no table of its own, but is stored in `outbox_marks` as the mark which sa
 the token's id and the node. Its value is the time, a space, and JSON; so comparing values compares times.
 """
 
-from __future__ import annotations
-
 import json
 from datetime import timedelta
 from typing import NamedTuple

@@ -11,8 +11,6 @@ both ids have to go, also inside sentences and stored JSON:
 
 # ruff: noqa: S608 - statements are put together from our own names; values are always bound
 
-from __future__ import annotations
-
 import json
 import re
 from collections import defaultdict

@@ -7,8 +7,6 @@ The same table holds *notices*: the lines that tell the user on the next page wh
 has one.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from datetime import timedelta

@@ -3,8 +3,6 @@
 A report is *overdue* if its node has been silent for too long.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ A *deployment* is one saved cluster or machine. A *fleet* is an uploaded invento
 deployment or such a row. A `digest` is a SHA-256, and `at` is a time.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -11,8 +11,6 @@ CROSS JOIN fixes the join order for SQLite, which has no statistics; PostgreSQL 
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache

@@ -9,8 +9,6 @@ Its answers are out of date when their `AnswerBasis` differs from today's. The c
 is empty for at once. Until that date they are moved on to each new day without judging.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from datetime import timedelta

@@ -4,8 +4,6 @@ As in the case store, the journal is a rollback journal and `synchronous` is EXT
 (sqlite.org/pragma.html#pragma_synchronous).
 """
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
@@ -123,7 +121,7 @@ def open_sqlite(path: Path, busy_s: float) -> Iterator[SqliteSession]:
             for pragma in _PRAGMAS:
                 connection.execute(f"PRAGMA {pragma}")
             yield SqliteSession(connection, path)
-    except (sqlite3.ProgrammingError, sqlite3.IntegrityError):
+    except sqlite3.ProgrammingError, sqlite3.IntegrityError:
         raise  # a bug in this program
     except sqlite3.Error as error:
         hint = "nothing was saved; try again when the file is not in use and the disk has space, or restore a backup if it is damaged"

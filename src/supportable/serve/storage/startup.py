@@ -1,7 +1,5 @@
 """What a starting server checks of PostgreSQL: that it answers, and that each connection keeps its own server process."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable
 

@@ -10,8 +10,6 @@ Ends soon, Unknown and Fine. The group is not stored, because it depends on the 
 ('Fine', 'Ends soon')
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple

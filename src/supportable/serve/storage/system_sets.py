@@ -3,8 +3,6 @@
 A set's id is a digest of its members. So plans share equal sets, and a link never comes to mean other systems.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from hashlib import sha256
 

@@ -5,8 +5,6 @@ Only the current answer of a system is stored, so these counts cannot be worked 
 
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from supportable.answer.groups import Group

@@ -8,8 +8,6 @@ has added an entry since, the new one is refused, because the allowed actions de
 `If-Match: *` skips that check.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from functools import partial
 from hashlib import sha256

@@ -6,8 +6,6 @@ read as words beside that file. Neither replaces a fact of the other: if the fil
 As the value of `CLUSTER_SOFTWARE`, "none" means a single server.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

@@ -3,8 +3,6 @@
 The inputs are `product`, `component_kind` and `maker`. For a product that the policy packs know, the name is enough.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@
 becomes unknown. A field can also belong to a *listing*, such as "nodes". Then `item` says which node is meant.
 """
 
-from __future__ import annotations
-
 from supportable.errors import UsageError, unknown_word
 from supportable.evidence.names.written import identifier_value
 from supportable.evidence.plain_values import Answers, with_answers

@@ -7,8 +7,6 @@ The *answer* (is it supported?) is computed on request, so it follows the date a
 at the time, for the history. A `Call` is the request, with its inputs (`given`), its sender (`who`) and the database.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial

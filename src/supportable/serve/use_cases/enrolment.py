@@ -5,8 +5,6 @@ with which it can report only as itself. While it goes on reporting, its token d
 its name.
 """
 
-from __future__ import annotations
-
 from datetime import timedelta
 
 from supportable.serve import clock

@@ -5,8 +5,6 @@ kind "reopen" has one input, the reason, and becomes a `ReopenCase`. A *party* i
 support provider.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

@@ -3,8 +3,6 @@
 An export is suspect if it cannot be read, has no systems or far fewer (79 after 100), or has lost most values of a column.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from functools import partial

@@ -4,8 +4,6 @@ A deployment is one cluster. It has facts of its own, and *listings* such as "no
 same value share a row: if two nodes run RHEL 9 and a third RHEL 8, the operating system has two rows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from posixpath import commonpath, dirname
 from typing import NamedTuple

@@ -7,8 +7,6 @@ A new export that looks broken, for example because it has far fewer systems, do
 somebody confirms or discards it; `export_checks.py` decides.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Hashable, Mapping, Sequence
 from functools import partial

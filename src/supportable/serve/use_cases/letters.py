@@ -3,8 +3,6 @@
 `supportable.case.letters` decides which letters are due, and has their wording. This module only passes the request's inputs on.
 """
 
-from __future__ import annotations
-
 from starlette.responses import Response
 
 from supportable.case.letters.letter import write_letter

@@ -4,8 +4,6 @@ Their entries come from the policy packs. Each is a `Choice`: a text such as "SQ
 Releases that are in support come first, and those such as "Windows Server 2012 R2" follow under "Older and other releases".
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from typing import NamedTuple
 

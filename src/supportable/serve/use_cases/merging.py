@@ -7,8 +7,6 @@
 A deployment also keeps the phrases that a user typed. One without `values` was not recognised. Each way says which of them stay.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 
 from supportable.ask.starter_file.writing import COMMANDS_HINT, is_saved_as_unknown

@@ -10,8 +10,6 @@ Each node's last report is a source of its deployment (its saved cluster). `rece
 A node's token can add evidence only: waivers in a bundle are dropped.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from functools import partial

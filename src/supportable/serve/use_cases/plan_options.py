@@ -4,8 +4,6 @@ The form has a list of later releases for the application, one for the programs 
 A choice such as "Windows Server 2022" becomes the target of the plan, as with `supportable plan --want`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 A later request finds the same plan again for as long as the facts of these systems stay the same.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Hashable
 from functools import partial

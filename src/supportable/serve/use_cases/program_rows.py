@@ -3,8 +3,6 @@
 A program that changes nothing, such as a mention of a current release, has no row in the answer. Here it has one, without a state.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer

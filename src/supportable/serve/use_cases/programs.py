@@ -3,8 +3,6 @@
 A form is about one program, which it names by its `number` in the list of one `reading`. The API sends the whole list.
 """
 
-from __future__ import annotations
-
 from supportable.answer.programs.main_instance import list_instances
 from supportable.errors import unknown_word
 from supportable.evidence.names.applications import PROGRAM_FIELDS, split_list

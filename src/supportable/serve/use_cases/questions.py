@@ -4,8 +4,6 @@ If a fact is missing, the user is asked for it. The reply can be a choice, typed
 `Answers`: values by field, such as `{"nodes": 2}`, where `None` means that nobody knows. A `Choice` is a text with the facts that it sets.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from functools import partial
 from itertools import takewhile

@@ -4,8 +4,6 @@ For example, a cloned machine reports with the original's token. The refusal is 
 and its owner is notified, but not again while the reason stays the same.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.collectors.token_files import TOKEN_FILE
 from supportable.formatting.words import capitalised
 from supportable.serve import clock

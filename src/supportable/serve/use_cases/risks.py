@@ -4,8 +4,6 @@ An `Acceptance` is for one system, for all systems of an owner, or for all syste
 which is the problem's text without the names of nodes. So it also applies when another node gets the same problem.
 """
 
-from __future__ import annotations
-
 from secrets import token_hex
 from typing import NamedTuple
 

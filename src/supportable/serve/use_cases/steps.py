@@ -4,8 +4,6 @@ Each upload, answer or correction is a numbered step. Nothing is removed from th
 reverts those changes of step 2 that step 3 left alone.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import islice

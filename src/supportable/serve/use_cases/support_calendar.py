@@ -3,8 +3,6 @@
 Each date on which the support of a product ends is one event. It names the first systems that are affected, and links to all of them.
 """
 
-from __future__ import annotations
-
 from supportable.formatting.calendar import Calendar, CalendarEntry, Reminder, write_calendar
 from supportable.formatting.numbers import many, number
 from supportable.formatting.words import printable

@@ -1,7 +1,5 @@
 """Exports a selection of systems as a file. CSV is written to disk and sent from there, so that list is never held in memory."""
 
-from __future__ import annotations
-
 import csv
 import tempfile
 from collections.abc import Iterable, Iterator, Sequence

@@ -7,8 +7,6 @@ uploaded, the reports that its nodes send, rows of exports, and other deployment
 This module checks rights, so only what the sender may see takes part. `sources/joining.py` does the work.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache, partial
 from itertools import chain, islice

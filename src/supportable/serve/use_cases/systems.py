@@ -4,8 +4,6 @@
 `Selection`, which `storage/selection.py` looks up. The rest pages through the list, or acts on the one system in the request's address.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from datetime import timedelta

@@ -4,8 +4,6 @@ As a second fleet, next month's export would contradict last month's on every up
 *held* export of the existing fleet (`storage/held.py`), and changes nothing.
 """
 
-from __future__ import annotations
-
 import json
 from functools import partial
 from hashlib import sha256

@@ -4,8 +4,6 @@ The deployment is today's system, with RHEL 8. The target is no fact, so the who
 `parsed_phrases`, marked by the source `_REQUEST`. `find_request` reads it again when a plan is made.
 """
 
-from __future__ import annotations
-
 from supportable.ask.deployments.reading import deployment_of_words, parse
 from supportable.change.plan_request.requested import RequestedPlan, read_request
 from supportable.errors import UsageError

@@ -3,8 +3,6 @@
 The user enters the details of the vendor's letter. The vendor and the digest of the rule's wording are filled in from the policy.
 """
 
-from __future__ import annotations
-
 from datetime import datetime
 
 from supportable.errors import ErrorDetail, Place

@@ -3,8 +3,6 @@
 A token's secret is shown once, on the page that answers the form, because only its digest is stored.
 """
 
-from __future__ import annotations
-
 from starlette.responses import Response
 
 from supportable.serve.access import audit, owner_names, people, tokens

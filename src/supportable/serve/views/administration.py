@@ -3,8 +3,6 @@
 The two long lists fetch one row more than a page shows, to know whether a further page follows.
 """
 
-from __future__ import annotations
-
 from starlette.responses import Response
 
 from supportable.formatting.words import counted

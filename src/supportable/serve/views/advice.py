@@ -6,8 +6,6 @@ table of all that support may and may not ask. With one, it shows advice on that
 The *issuer* is the vendor whose support is speaking, and the *component* is the third-party product that it means.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial

@@ -4,8 +4,6 @@ It serves both a typed question and a saved deployment. Besides the answer, the 
 assumptions that stood in for missing facts, and the facts themselves. `advice.answers` holds the user's replies so far, by field.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 from urllib.parse import quote

@@ -7,8 +7,6 @@ A JSON schema is shown as a flat table, with a row for each nested property:
 [('nodes', 'array'), ('nodes[].name', 'string')]
 """
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Iterator, Mapping

@@ -5,8 +5,6 @@ Nothing is stored until the user saves the system as a deployment. All input is 
 overview of the saved systems.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from functools import partial

@@ -7,8 +7,6 @@ The form shows one kind at a time: the one in the URL (`?kind=note`), or else th
 fields get the names and choices of this case, and links lead to the other kinds.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ A case states the ways to go on as command lines, of the form `supportable case 
 `packet` leads to the hand-over page, and most others to the form for the entry that the command would record.
 """
 
-from __future__ import annotations
-
 import shlex
 from typing import NamedTuple
 

@@ -6,8 +6,6 @@ next. A *component* is a third-party product that may be the cause; a case with 
 A route's `show_again` shows a page again after an error. `call.given` is then empty, so such pages read it with `get`.
 """
 
-from __future__ import annotations
-
 from functools import partial
 
 from starlette.responses import Response

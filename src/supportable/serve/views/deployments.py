@@ -7,8 +7,6 @@
 A route's `show_again` shows a page again after an error. `call.given` is then empty, so such pages read it with `get`.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable
 from dataclasses import replace

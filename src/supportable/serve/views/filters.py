@@ -4,8 +4,6 @@
 {'owner': 'Owner: Contoso', 'ends': 'Support ends within 90 days', 'fleet': 'Fleet: Berlin'}
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 
 from supportable.answer.groups import Group

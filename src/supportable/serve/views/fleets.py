@@ -6,8 +6,6 @@ background. A newer export that looks wrong, for example because it is much smal
 With `?save=FORMAT`, a tab returns the full report as a download. A form's hidden `state` says which version the user saw.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from functools import partial

@@ -4,8 +4,6 @@ A handler ends with `show(call, "people", people=...)`, which renders `people.ht
 which redirects to `/access/people`. A *report* is a standalone document, such as a plan, as a mapping from each format to its text.
 """
 
-from __future__ import annotations
-
 from functools import cache
 from hashlib import sha256
 from pathlib import Path

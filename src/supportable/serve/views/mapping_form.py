@@ -13,8 +13,6 @@ guessed from the export. `updated_mapping` rewrites only the values that the use
 preserved. Comments are lost.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, ClassVar, NamedTuple

@@ -5,8 +5,6 @@ of the trend. A *group* says how urgent a system is, from "act now" to "fine". A
 an end of support or an *owner* (a customer or team). A *standing* has today's counts by group, and those of earlier weeks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from datetime import date
 from typing import Any, NamedTuple

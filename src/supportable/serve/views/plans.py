@@ -3,8 +3,6 @@
 The systems are first checked and then planned for, both in the background. Until then the page reloads itself.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

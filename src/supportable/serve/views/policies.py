@@ -3,8 +3,6 @@
 The console serves them at `/policies`. `site_files` renders the same templates as a static site, which searches in the browser.
 """
 
-from __future__ import annotations
-
 import re
 
 from starlette.responses import Response

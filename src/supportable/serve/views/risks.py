@@ -4,8 +4,6 @@ To accept a risk is to decide to live with a problem until a date. Its *scope* i
 team), or all systems.
 """
 
-from __future__ import annotations
-
 from starlette.responses import Response
 
 from supportable.formatting.numbers import number

@@ -5,8 +5,6 @@ OpenID provider takes two steps: `/sign-in?next=/cases` sends the browser to the
 sends it back to `/sign-in/callback`. That starts the session and leads on to `/cases`.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ One cluster can arrive from two sources, such as an inventory export and its nod
 `saved` in a redirect is the number of the step that this added to the deployment's history.
 """
 
-from __future__ import annotations
-
 from itertools import islice
 
 from starlette.responses import Response

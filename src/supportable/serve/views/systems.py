@@ -5,8 +5,6 @@ A system is either a saved deployment, or a row of a fleet (an inventory export)
 A *group* says how urgent a system is, from "act now" to "fine".
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The template environment that the console shares with the page in the browser. It needs no web framework and no database."""
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

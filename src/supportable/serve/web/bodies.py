@@ -6,8 +6,6 @@ lie in temporary folders below `scratch`. The caller removes them after the requ
 Bytes are counted as they arrive. `Content-Length` can reject a body early, but is never trusted to accept one.
 """
 
-from __future__ import annotations
-
 import re
 import tempfile
 from contextlib import ExitStack
@@ -57,7 +55,7 @@ async def read_body(request: Request, bytes_max: int, *, scratch: Path, until: E
     except (HTTPException, FormParserError) as error:
         hint = f"a form accepts up to {FILES_MAX} files and 1 MB per text field; put more files into one zip archive"
         raise Refusal(400, f"the form cannot be read: {getattr(error, 'detail', error)}", hint) from None
-    except (ClientDisconnect, TimeoutError):
+    except ClientDisconnect, TimeoutError:
         raise _incomplete_request() from None
 
 
@@ -72,7 +70,7 @@ async def read_raw_body(request: Request, bytes_max: int, *, scratch: Path, unti
             async for chunk in limited.stream():
                 digest.update(chunk)
                 await file.write(chunk)
-    except (ClientDisconnect, TimeoutError):
+    except ClientDisconnect, TimeoutError:
         raise _incomplete_request() from None
     return Upload(path.name, path, digest.hexdigest())
 

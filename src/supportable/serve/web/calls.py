@@ -4,8 +4,6 @@ With `Route("GET /cases/{case}", handler, (Input("recorded", "Entry", "number"),
 `handler` as a call in which `call.part("case")` is `"c1"` and `call["recorded"]` is `3`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from dataclasses import dataclass, field

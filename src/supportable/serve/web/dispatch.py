@@ -9,8 +9,6 @@
 A `Refusal` is an error with an HTTP status. A *denial* is a refusal because of who asked, and goes into the audit log.
 """
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Callable, Mapping, Sequence

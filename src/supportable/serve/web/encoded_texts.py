@@ -1,7 +1,5 @@
 """Encodes a few strings as one value for a URL or a cookie. The value is neither secret nor signed."""
 
-from __future__ import annotations
-
 import json
 from base64 import b64decode, urlsafe_b64encode
 
@@ -24,5 +22,5 @@ def decode_texts(value: str, count: int) -> list[str] | None:
         # This raises if an item is no string, or has an unpaired surrogate.
         content = "".join(texts).encode()
         return texts if content else None
-    except (ValueError, TypeError, RecursionError):
+    except ValueError, TypeError, RecursionError:
         return None

@@ -9,8 +9,6 @@
 Use cases check what a body names (`access/visibility.py`), and which tokens a role may create (`access/tokens.py`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from starlette.requests import Request

@@ -7,8 +7,6 @@ Validation converts query, form or JSON values to their types, or raises a `Refu
 {'limit': 5, 'late': False, 'owner': 'Contoso Ltd'}
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence

@@ -6,8 +6,6 @@ A foreign page in the user's browser has two ways to the console. It can point a
 `settings.url` is the public address of a team server. It is empty for a local console, which answers only to loopback names.
 """
 
-from __future__ import annotations
-
 import re
 from datetime import timedelta
 

@@ -5,8 +5,6 @@ pass through the server's memory. Rows are read in batches (Arrow tables). Rows 
 of them is summarised.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ Its *export* is the uploaded table, and its *mapping* the YAML that says what ea
 folder of its own (`workers.py`). The fleet's files are written into that folder under their plain names, and no other file is opened.
 """
 
-from __future__ import annotations
-
 import filecmp
 import shutil
 from collections.abc import Collection, Mapping

@@ -3,8 +3,6 @@
 The bundle's *manifest* says which node that was, and when. The other files give the facts.
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from pathlib import Path
 
@@ -37,7 +35,7 @@ def read_bundle(path: Path, question: PolicyQuery) -> tuple[str, str, str]:
         raise Refusal(422, "the bundle's manifest names no node", _HINT)
     try:
         collected_at = datetime.fromisoformat(manifest.when).astimezone(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise Refusal(422, "the bundle's manifest does not say when it was collected", _HINT) from None
     reading = _read_as(node, data)
     # Two nodes may have one host name in different domains, which only the cluster's list of members shows.

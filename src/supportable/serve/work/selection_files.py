@@ -3,8 +3,6 @@
 A stored answer is only a summary, so the systems are judged again. The writers are those of `fleet check` and `fleet plan`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from pathlib import Path
 

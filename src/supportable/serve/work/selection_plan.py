@@ -6,8 +6,6 @@
 4. It stores the systems of each line as a set, so that the line can link to them.
 """
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence

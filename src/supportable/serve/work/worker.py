@@ -3,8 +3,6 @@
 It exits when the server does, because standard input stays open for as long as the server lives. On Windows it first ends its task.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import os

@@ -7,8 +7,6 @@ The task is pickled into a new folder, whose path is sent to the process (`worke
 Starting a process costs several times as much as reading a node's evidence, so the process of such a task can take the next one.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import pickle
@@ -22,7 +20,7 @@ from contextlib import suppress
 from dataclasses import dataclass
 from pathlib import Path
 from threading import BoundedSemaphore, Event
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 import psutil
 
@@ -30,7 +28,6 @@ from supportable.facts.vocabulary import added_vocabularies
 from supportable.serve.refusals import Refusal, with_problems
 from supportable.serve.work.worker import PROGRESS, RESULT, TASK
 
-_Result = TypeVar("_Result")
 RUNNING_MAX, QUEUED_MAX = 2, 8
 IDLE_MB_MAX = 150
 """A process that holds more memory after its task is not reused."""
@@ -101,7 +98,7 @@ class Workers:
         self._stopped = Event()
         self._idle: list[_Process] = []
 
-    def start(self, task: Callable[[], _Result], progress: Progress | None = None, *, reuse: bool = False) -> Future[_Result]:
+    def start[Result](self, task: Callable[[], Result], progress: Progress | None = None, *, reuse: bool = False) -> Future[Result]:
         """Start a task. It runs in a new folder, which is deleted afterwards.
 
         `reuse` keeps its process for another task if it succeeds. Pass it only if nothing that the task leaves in memory affects another.

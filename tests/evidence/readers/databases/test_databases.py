@@ -1,7 +1,5 @@
 """Results of queries and version lines: every client's layout gives the same facts, and a part of a result gives no count."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.evidence.read import read_files
@@ -12,7 +10,7 @@ Table = list[list[str]]
 
 def aligned(table: Table, between: str) -> tuple[list[str], list[str]]:
     widths = [max(map(len, column)) for column in zip(*table, strict=True)]
-    return [between.join(map(str.ljust, row, widths)) for row in table], ["-" * width for width in widths]
+    return [between.join(map(str.ljust, row, widths, strict=False)) for row in table], ["-" * width for width in widths]
 
 
 def layouts(table: Table) -> dict[str, list[str]]:

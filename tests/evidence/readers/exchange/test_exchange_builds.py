@@ -1,7 +1,5 @@
 """Build numbers of Exchange: every build that the tables name, and none that they do not."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

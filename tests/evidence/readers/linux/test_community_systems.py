@@ -1,7 +1,5 @@
 """Rocky Linux, AlmaLinux, CentOS and Debian are read as themselves, in each form that names them."""
 
-from __future__ import annotations
-
 from supportable.evidence.read import read_files
 
 FORMS = (

@@ -1,7 +1,5 @@
 """The interfaces of corosync's links, the layers of SBD disks, file systems and repositories: what follows, and what stays unknown."""
 
-from __future__ import annotations
-
 import pytest
 
 from mock_nodes import INTERFACES

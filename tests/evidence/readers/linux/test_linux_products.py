@@ -1,7 +1,5 @@
 """Patroni, Proxmox VE, SBD, cman and the other Linux outputs: what each says, alone and beside other files of its machine."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

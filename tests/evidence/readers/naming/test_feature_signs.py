@@ -1,7 +1,5 @@
 """Constraints, operations and settings show the features that rules forbid, and their ordinary forms show none."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.advisor import Advisor

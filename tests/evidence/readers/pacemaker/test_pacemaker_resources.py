@@ -1,7 +1,5 @@
 """A resource gives the same facts in every format of Pacemaker, and reaches the rules about it."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 import pytest

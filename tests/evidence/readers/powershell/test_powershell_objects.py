@@ -1,7 +1,5 @@
 """Facts about Windows clusters, Exchange, SQL Server and vSphere from pasted PowerShell objects and `.vmx` files."""
 
-from __future__ import annotations
-
 import pytest
 
 from evidence_samples import SAMPLES

@@ -1,7 +1,5 @@
 """The collector's own objects, where they are incomplete or ambiguous. `test_windows_run.py` has the complete ones."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.evidence.concluding.finished_upgrades import with_finished_upgrade

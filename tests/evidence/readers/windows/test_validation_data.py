@@ -3,8 +3,6 @@
 The elements, the bits and the words `Fail` and `Not Applicable` follow Microsoft's module AzStackHci.EnvironmentChecker.
 """
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Registry keys, domain controllers and lists of resources, where the mock clusters do not reach."""
 
-from __future__ import annotations
-
 import pytest
 
 from command_runs import json_answer

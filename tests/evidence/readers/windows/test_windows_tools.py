@@ -1,7 +1,5 @@
 """Lists of drivers, services and modules on Windows, `Test-Cluster`, and the reports of SQL Server's tools."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Deployment files: what a user writes, right and wrong."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """A deployment file as people guess it means what the same file with the usual keys means."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

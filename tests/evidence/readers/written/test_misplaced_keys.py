@@ -1,7 +1,5 @@
 """A key in the wrong group of a deployment file never becomes a fact about something else."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable import Advisor, SupportableError, deployment_from, read_files

@@ -1,7 +1,5 @@
 """Waiver files: an incomplete waiver is never applied, and all errors are reported at once."""
 
-from __future__ import annotations
-
 import pytest
 
 from supportable.errors import WaiverFileError

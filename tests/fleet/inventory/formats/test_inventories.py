@@ -1,7 +1,5 @@
 """Inventories round-trip in every format and layout, and malformed data is never dropped silently."""
 
-from __future__ import annotations
-
 import csv
 import gzip
 import json

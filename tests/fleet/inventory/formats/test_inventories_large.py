@@ -1,7 +1,5 @@
 """Large inventories: bounded memory, deterministic results, and column-wise translation that matches per-cell translation."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Exports as users and programs save them: each variant gives the same result as the clean file, and no row is lost."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,7 +1,5 @@
 """How mappings interpret cells, and how their errors are reported."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

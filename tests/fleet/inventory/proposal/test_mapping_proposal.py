@@ -1,7 +1,5 @@
 """For exports from common tools, `fleet init` proposes a correct mapping or leaves an explicit question."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A list with one row for each machine and program gives machines with their programs, and a list of guests gives the guests."""
 
-from __future__ import annotations
-
 import csv
 import json
 

@@ -1,7 +1,5 @@
 """Exports from inventory tools get answers with the mapping that `fleet init` proposes, and no fact is invented."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

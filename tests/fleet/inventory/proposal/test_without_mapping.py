@@ -1,7 +1,5 @@
 """The fleet commands read an export as it is, say how they read it, and say no more about a row than it states."""
 
-from __future__ import annotations
-
 import csv
 import json
 from pathlib import Path

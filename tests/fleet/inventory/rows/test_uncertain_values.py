@@ -1,7 +1,5 @@
 """Stated absences and unrecognised values are preserved all the way to the answer."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -12,8 +12,6 @@ Oracle Restart prints the same table on a single server, so the table alone does
 list of nodes is never complete. No sample can be redistributed; the format follows published examples.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

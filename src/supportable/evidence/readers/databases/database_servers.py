@@ -7,8 +7,6 @@ If servers differ, `evidence/concluding/node_versions.py` gives each its own ver
 service packs is pack data (`builds` and `derived`).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

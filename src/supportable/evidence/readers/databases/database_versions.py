@@ -7,8 +7,6 @@ No sample can be redistributed; the formats follow published examples. The clien
 versions.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 

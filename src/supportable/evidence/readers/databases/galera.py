@@ -12,8 +12,6 @@ No sample can be redistributed; the formats follow published examples. MariaDB, 
 inferred.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

@@ -9,8 +9,6 @@ This gives Clusterware, its version and the complete list of two nodes.
 No sample can be redistributed; the formats follow published examples. Clusterware also runs without RAC, so no topology is inferred.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -11,8 +11,6 @@ The keys follow Patroni's docs/yaml_configuration.rst, and the tests run the rea
 copies work too. The release comes from `bin_dir`, because a data directory keeps its name after an upgrade.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -13,8 +13,6 @@ The formats follow patroni/ctl.py, and the tests run the real program. A member 
 bracket, which TSV lacks, and does not show several Citus groups. A version alone shows that Patroni is installed, not that it runs.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

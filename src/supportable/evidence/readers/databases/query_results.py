@@ -10,8 +10,6 @@ This gives PostgreSQL with streaming replication. The columns of PostgreSQL and 
 No sample can be redistributed; the layouts follow published client output. `result_tables` finds the rows.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -10,8 +10,6 @@ Findings are matched by their details, which are the same in a grid, CSV and Mar
 "Availability Groups Enabled" is a setting, and shows no group.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect
 from collections.abc import Iterator

@@ -9,8 +9,6 @@ title, in lower case and without underscores. Counting replicas or ruling out a 
 with every line read.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 

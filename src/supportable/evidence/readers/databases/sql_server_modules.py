@@ -6,8 +6,6 @@ r"""Finds the files that SQL Server has loaded in a result of `sys.dm_os_loaded_
 Each row becomes a `SoftwareEntry` with its path and company. `windows_software` decides which product it belongs to.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

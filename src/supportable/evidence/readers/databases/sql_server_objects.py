@@ -7,8 +7,6 @@ The registry puts the service pack in the second number (13.3.6300.2), whereas t
 precedence, because others may only serve a backup or monitoring tool.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 

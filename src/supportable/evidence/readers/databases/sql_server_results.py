@@ -7,8 +7,6 @@ This gives one server with its version, service pack and edition. A `Row` holds 
 underscores. `sql_server_groups` reads the results that describe the cluster and its availability groups.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -8,8 +8,6 @@ The format follows Microsoft's pages and published logs in English. The table of
 discovery gives a build. Older versions of Setup do not know later releases of Windows; the system counts only with its build number.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import dropwhile, islice

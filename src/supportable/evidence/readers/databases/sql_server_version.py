@@ -9,8 +9,6 @@ No sample was available; the format follows Microsoft's @@VERSION page and publi
 (`SP2-CU15-GDR`), and `RTM` means none. `(Hypervisor)` is ignored, because it also appears on hosts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -7,8 +7,6 @@ AdminDisplayVersion identifies only the cumulative update; the file version also
 DatabaseAvailabilityGroup means that the server is in no group, whereas a missing property means unknown.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@ It accepts `15.1.2375.7`, `15.01.2375.007` and `Version 15.1 (Build 2375.7)`. A 
 Builds from 30000 on are Active Directory serial numbers (`Version 15.1 (Build 31531.3)` is build 1531.3) and are rejected.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -11,8 +11,6 @@ Each object is one copy. Without arguments or with `-Server`, the command shows 
 gives the maximum number of copies. With `*` it shows the organisation, which can have several groups.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

@@ -12,8 +12,6 @@ Four kinds of entries are misleading:
 - A run that only prepares Active Directory from a machine without Exchange does not describe an Exchange server.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field

@@ -4,8 +4,6 @@ The script compares a guest's memory with a performance counter (Invoke-Analyzer
 guest may get, but on VMware only with its reservation.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject

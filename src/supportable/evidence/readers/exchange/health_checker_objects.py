@@ -4,8 +4,6 @@ The result is one object that embeds the output of other commands. `ExchangeInfo
 what `Get-ExchangeServer` returned, and goes to the same function as that command's own output.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -12,8 +12,6 @@ No sample was available; labels and sections follow the script (microsoft/CSS-Ex
 reports unknown hypervisors as `Physical` (Get-ServerType.ps1), so the manufacturer and model decide that instead.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

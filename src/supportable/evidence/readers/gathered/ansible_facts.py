@@ -10,8 +10,6 @@ have no prefix. The real sample is a Windows host from ansible-cmdb; other fact 
 facts are used only for guests, not for hosts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ A bundle is the set of files that the collector saved of one machine. Its manife
 and lists what failed. It contains no facts. `evidence/opening/integrity.py` verifies it after all files are read.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

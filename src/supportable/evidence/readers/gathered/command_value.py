@@ -4,8 +4,6 @@ A file of that name with the text `enabled` gives `cluster.sbd` = true. Such val
 content is never used for recognition. `_PARSERS` has the parser for each name. No sample was available; the formats follow the manuals.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 

@@ -8,8 +8,6 @@ The real samples are facterdb's Windows servers. `networking.domain` is ignored,
 Hardware is reported only for physical machines, because a virtual machine's manufacturer is that of its firmware.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

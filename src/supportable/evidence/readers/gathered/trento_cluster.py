@@ -10,8 +10,6 @@ entry means something. The agent keeps no colocations, bundles or templates, and
 (trento-project/agent 04bedd7, internal/core/cluster/cib/data.go).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.evidence.fencing.records import FencingDetail

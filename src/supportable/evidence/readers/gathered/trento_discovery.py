@@ -8,8 +8,6 @@ The real samples are the fixtures of trento-project/agent and trento-project/web
 `evidence/concluding/trento_agents.py` joins the others to it by the agent's id.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 

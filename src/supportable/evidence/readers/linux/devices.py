@@ -4,8 +4,6 @@
 is in use.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ No sample can be redistributed; the format follows `do_list` in dlm_tool's sourc
 A node has none while it is stopped or in standby, so nothing follows from an empty output.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.evidence.readers.parsing.texts import find_line, lines_of

@@ -8,8 +8,6 @@ DRBD's peers need not be members of the cluster, so they are not reported as nod
 LINBIT/drbd-utils and drbd/drbd_proc.c in LINBIT/drbd.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -8,8 +8,6 @@ No sample was available; the format follows hostnamectl(1) and published example
 because older versions and containers also omit it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

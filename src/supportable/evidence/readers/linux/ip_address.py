@@ -10,8 +10,6 @@ No sample can be redistributed; the format follows ip-address(8) and published o
 bridge or a tunnel stays unknown.
 """
 
-from __future__ import annotations
-
 import ipaddress
 import re
 from collections import Counter

@@ -8,8 +8,6 @@ A line of `/proc/modules` may end with taint letters, which say how the module d
 kernel's `tainted-kernels.rst` and SUSE's supportconfig script. A list may be filtered, so nothing follows from a missing module.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import islice

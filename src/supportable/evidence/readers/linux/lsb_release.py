@@ -6,8 +6,6 @@
 The format follows published outputs of RHEL and SLES.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -8,8 +8,6 @@ or file name. Empty `virt-what` output is inconclusive: the machine is physical 
 available; the formats follow the manuals.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

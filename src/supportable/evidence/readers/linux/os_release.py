@@ -9,8 +9,6 @@ A system that no policy mentions is reported by its name. `ID_LIKE` is ignored, 
 no host name.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

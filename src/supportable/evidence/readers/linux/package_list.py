@@ -13,8 +13,6 @@ A filtered or cut list has the same format as a whole one. So nothing follows fr
 every Linux, all its lines were understood, and it goes on beyond the place where that package would be sorted.
 """
 
-from __future__ import annotations
-
 import fnmatch
 import re
 from collections.abc import Iterator, Mapping

@@ -7,8 +7,6 @@ No sample can be redistributed; the format follows the parser `yum_repos_d` of R
 nothing follows from a missing repository.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -5,8 +5,6 @@ A system has one base product, such as SLES or SLES_SAP, on which the others are
 No sample of the files was available; the formats follow published examples. Registration codes are not read.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Only names from a cited source are listed, so products whose sources mention onl
 (SIOS DataKeeper, Double-Take) is not a cluster service.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 

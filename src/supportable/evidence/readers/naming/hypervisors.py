@@ -10,8 +10,6 @@ Either value can be missing. No hardware facts are reported for a virtual machin
 hypervisor, so their name without a model is ignored. A machine is physical if it has a model from a known server manufacturer.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -4,8 +4,6 @@ Of a Linux system's packages, only those of the programs that have end dates are
 Windows lists far fewer programs, and all are kept, so that a user's own dates can apply to them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.evidence.readers.naming.machines import short_printable_text

@@ -3,8 +3,6 @@
 A package list shows it too, if only one kernel is installed. That is only a hint, which any other source overrides.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -6,8 +6,6 @@ pack 5. Which releases exist is in the policy packs.
 The names come from `PRETTY_NAME` in os-release, `redhat-release`, or a package's distribution. Unknown distributions give no facts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Validates host names and short text from evidence before they are used in observations."""
 
-from __future__ import annotations
-
 import re
 
 from supportable.facts.fact import THIS_MACHINE

@@ -6,8 +6,6 @@ Case and extra white space are ignored, and unknown names are never guessed. Tab
 words that are meaningful only in specific command output (`none`, `oracle`), so they are not used for inventories.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from pathlib import Path

@@ -4,8 +4,6 @@ Only a name of exactly one release, such as `AIX 7.2 TL5`, gives facts. Any othe
 says why the release is unknown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from supportable.evidence.names.descriptions import describe_choices

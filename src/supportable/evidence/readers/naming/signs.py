@@ -7,8 +7,6 @@ A fact that depends on the cluster's application or on other evidence is yielded
 files are read. The rest are plain observations.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 

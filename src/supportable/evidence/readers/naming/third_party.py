@@ -5,8 +5,6 @@ component of the system (`ResolvedComponent`). A loaded module shows that it is 
 gives hints, which other evidence overrides.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.evidence.readers.reader import INSTALLED, ConditionalObservation

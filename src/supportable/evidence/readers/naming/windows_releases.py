@@ -4,8 +4,6 @@ A caption is the name that Windows gives itself, such as `Microsoft Windows Serv
 Clients and semi-annual releases share build numbers with servers, so the caption takes precedence.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -10,8 +10,6 @@ No sample can be redistributed; the format follows output in NEC's public reposi
 heartbeats under them. A name without dots may be truncated, so the list is then treated as incomplete.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -9,8 +9,6 @@ No sample can be redistributed; the format follows published examples. Members w
 manual, "Member Status for clustat"), so the list is treated as incomplete. A quorum disk is listed among the members but is not a node.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -9,8 +9,6 @@
 All other content, including email addresses, accounts and passwords, is ignored.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -10,8 +10,6 @@ The short formats show only machines with resources or communication paths, so o
 No sample was available; the format follows "Detailed Status Display" and "Short Status Display" (docs.us.sios.com).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -11,8 +11,6 @@ No sample was available; the format follows "Managing Serviceguard", chapter 7, 
 or down. Nodes listed under packages are not counted.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -9,8 +9,6 @@ No sample was available. The format follows published examples, and the states f
 "Cluster and system states". Without `-sum`, `hastatus` prints continuously in a format that is not recognised.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -12,8 +12,6 @@ The system list is complete only if all included files are type definitions and 
 with only a group gives a partial list.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

@@ -10,8 +10,6 @@ This gives `cluster.fencing_enabled` the value `False`. An option that an intact
 between versions. An option that depends on a rule is not reported, because rules can depend on the time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.evidence.readers.pacemaker import pacemaker_options

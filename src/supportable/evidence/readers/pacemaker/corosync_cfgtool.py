@@ -10,8 +10,6 @@ The real sample is from corosync 3.1 on a lab cluster; the corosync 2 format (`R
 link is the one in use, not the configured one, and is ignored.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

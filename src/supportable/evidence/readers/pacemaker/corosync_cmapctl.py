@@ -10,8 +10,6 @@ key includes all of `nodelist` and `quorum`. Only then does a missing key mean t
 preferred to the effective one, which corosync increases for each additional node.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -15,8 +15,6 @@ The file does not identify the cluster service that runs on corosync. Defaults d
 absences come only from intact sections.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

@@ -9,8 +9,6 @@ Only the verbose output (`-v`, `--full`) shows the heuristics. The format follow
 corosync/corosync-qdevice.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

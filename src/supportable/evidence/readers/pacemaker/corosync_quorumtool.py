@@ -14,8 +14,6 @@ The real sample is from Red Hat Insights and has a deliberately damaged heading.
 so its list of nodes is never complete. An unregistered quorum device is not shown, so only its presence is reported.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

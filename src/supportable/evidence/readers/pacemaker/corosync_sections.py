@@ -7,8 +7,6 @@
 Pasted text is often truncated or wrapped. So a syntax error does not end the parse: it is recorded, with the sections that it damages.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import NamedTuple

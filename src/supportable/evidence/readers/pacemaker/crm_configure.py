@@ -13,8 +13,6 @@ resources count as complete only between a node and the properties. Options that
 depend on the time.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import NamedTuple

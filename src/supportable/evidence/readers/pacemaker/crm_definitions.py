@@ -6,8 +6,6 @@ r"""Splits the output of `crm configure show` into definitions: its statements, 
 `crm` prints a definition as `xml <...>` if its own syntax would lose some detail. Most of those are rewritten in that syntax here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -10,8 +10,6 @@ including defaults. `--node`, `--resource` and `--exclude` shorten the output, s
 their number matches the summary.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -13,8 +13,6 @@ and it never shows the service pack or minor release. Nor does the kernel: the r
 first SP1 kernel in SUSE's table (openSUSE/sca-patterns-base, SUSE.py).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -6,8 +6,6 @@ A level is a list of devices that together fence a target: a node, or the nodes 
 [('n1', ('apc1', 'apc2'))]
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

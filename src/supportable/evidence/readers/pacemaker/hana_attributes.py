@@ -10,8 +10,6 @@ The command shows Pacemaker's attributes as tables, or with `--format=script` on
 No sample can be redistributed; the format follows published examples.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

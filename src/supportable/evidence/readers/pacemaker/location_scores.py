@@ -7,8 +7,6 @@ whose resource is unknown too. A *placement* is one such score, and a *subject* 
 A rule is evaluated only if it is one comparison of the node's name. Any other may hold on any node.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterable, Iterator, Sequence
 

@@ -8,8 +8,6 @@ The mode is `srmode` of each node (scale-up), `glob_srmode` (scale-out) or `site
 SAPHanaSR_upgrade_to_angi(7).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

@@ -11,8 +11,6 @@
 Remote and guest nodes are not members. In a truncated or shortened CIB, lists, counts and absences come only from intact sections.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

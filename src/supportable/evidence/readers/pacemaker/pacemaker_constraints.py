@@ -7,8 +7,6 @@ Only location constraints and colocations of two resources are read. The forms f
 and the examples in the manual pages of SUSE/SAPHanaSR.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple

@@ -4,8 +4,6 @@ A reader passes in the resources and whatever else it found. Out come the number
 their hosts, levels and location scores. From that, `evidence/fencing/` later decides which members can be fenced.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.fencing.agents import HOST_PARAMETERS, count_real_devices

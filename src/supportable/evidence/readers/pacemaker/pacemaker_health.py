@@ -8,8 +8,6 @@ In text, these lines show that the member `n2` is offline and that the device `f
 A failure stays on record until it is cleaned up, so a device that runs again has not failed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 

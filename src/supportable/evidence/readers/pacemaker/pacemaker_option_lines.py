@@ -4,8 +4,6 @@ Examples are `stonith-enabled=false`, `stonith-enabled: false` and a CIB `nvpair
 complete outputs, which have their own readers. Nothing is inferred from missing options.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -6,8 +6,6 @@
 An unset option is `ABSENT` rather than its default, which differs between versions. This is reported only if the option list is complete.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Iterator, Mapping
 

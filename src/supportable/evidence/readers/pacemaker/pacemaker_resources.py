@@ -6,8 +6,6 @@ that `ocf:suse:SAPHana` shows SAP HANA.
 Parameters may hold passwords. They are only compared, and never become part of a fact or its source.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple

@@ -8,8 +8,6 @@
 The member list is complete only if its length matches the node count, which includes remote nodes that are listed elsewhere.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import accumulate

@@ -3,8 +3,6 @@
 Pacemaker's version ends with its source revision (`1.1.16-12.el7_4.2-94ff4df`), which is removed because it is not ordered.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -15,8 +15,6 @@ The real sample is from Red Hat Insights and was taken on a remote node, where `
 missing `Stonith Devices` section between the resources and the next section means that there are none.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

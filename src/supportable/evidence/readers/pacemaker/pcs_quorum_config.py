@@ -11,8 +11,6 @@ No sample was available; the format follows `quorum_config_to_str()` in ClusterL
 empty and has no end marker, so a missing device is not reported as absent.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

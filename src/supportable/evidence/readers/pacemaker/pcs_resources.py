@@ -6,8 +6,6 @@ Group: web
   Operations: monitor interval=10s
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -13,8 +13,6 @@ The real samples are from Red Hat Insights. The PCSD section lists all configure
 The warning "stonith-enabled is not false" does not mean that it is set to true.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import takewhile

@@ -9,8 +9,6 @@ No sample can be redistributed; the formats are those of the same lines in `pcs 
 lines can be an excerpt, so they are counted only if the file or prompt names the command.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -9,8 +9,6 @@ Resources in clones and bundles are shown without their class. So a list shows a
 promotable, which a fencing device never is. The name of a clone proves nothing.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

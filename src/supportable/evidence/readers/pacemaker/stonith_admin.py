@@ -6,8 +6,6 @@
 No sample can be redistributed; the format follows tools/stonith_admin.c of Pacemaker. Only the command names the node.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -6,8 +6,6 @@
 The real samples are from crmsh and Trento. A shell sources the file, so the last assignment wins. Semicolons separate the disks.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

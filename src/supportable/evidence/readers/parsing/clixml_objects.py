@@ -10,8 +10,6 @@ Objects are views of the XML. References (`Ref`, `TNRef`) are resolved on access
 secure strings (`SS`) are never decoded. `get` returns an object for an empty (`Nil`) property and `None` for a missing one.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple

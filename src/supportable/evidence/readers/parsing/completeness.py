@@ -10,8 +10,6 @@ An absence, a count or a complete list depends on what the text does not contain
 known pattern, because a wrapped, truncated or newer line could change the result.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 

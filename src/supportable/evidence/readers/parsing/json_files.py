@@ -7,8 +7,6 @@
 The YAML parser does the work, because it keeps line numbers.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 

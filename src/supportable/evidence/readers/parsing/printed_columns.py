@@ -4,8 +4,6 @@
 ('sql1', 'File Share Witness')
 """
 
-from __future__ import annotations
-
 import re
 
 MAY_BE_EMPTY = (

@@ -6,8 +6,6 @@
 PowerShell cuts a long value short with dots. Such a cell is left out of its row, with a few exceptions below.
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

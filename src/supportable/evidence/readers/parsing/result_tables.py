@@ -9,8 +9,6 @@ The caller provides the known columns, each with a value pattern. A line with a 
 matching value is a pair, as in `SHOW STATUS` and the vertical layouts of mysql and psql. Cells that do not match their pattern are dropped.
 """
 
-from __future__ import annotations
-
 import csv
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -9,8 +9,6 @@ The output of every command is kept. An embedded file is kept only if `SUPPORTCO
 (Pacemaker configurations).
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Splits command output into lines, and holds a piece of it with its source. A NUL character indicates binary data."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple
 

@@ -8,8 +8,6 @@ A document type declaration is refused, so there are no entities to expand and n
 (OWASP "XML External Entity Prevention"). Depth, element count and attribute count are limited.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from xml.parsers import expat
 
@@ -77,7 +75,7 @@ def root_tag(head: str) -> str | None:
     parser.StartElementHandler = start
     try:
         parser.Parse(head, False)
-    except (expat.ExpatError, _Refused):
+    except expat.ExpatError, _Refused:
         pass
     return tags[0] if tags else None
 

@@ -9,8 +9,6 @@ The real samples are from Red Hat Insights. It uses the first System Information
 System Information (`dmidecode -t 9`) is reported as not read.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

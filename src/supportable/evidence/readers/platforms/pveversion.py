@@ -6,8 +6,6 @@
 No sample can be redistributed; the formats follow bin/pveversion in proxmox/pve-manager.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -5,8 +5,6 @@
 The real sample is a fixture of the Trento agent. `saptune` takes the value from `systemd-detect-virt`. The tuning data is ignored.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -12,8 +12,6 @@ the manufacturer and model are checked as well. A Xen or KVM host also reports a
 Server" (`detectVirtualization` in openSUSE/supportutils).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

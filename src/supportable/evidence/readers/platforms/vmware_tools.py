@@ -5,8 +5,6 @@ The line `version = VMware ESX 8.0.2 build-22380479` gives the hypervisor `vmwar
 No sample was available; the format follows the tests of RedHatInsights/insights-core (`open_vm_tools`), and NetXMS parses it the same way.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

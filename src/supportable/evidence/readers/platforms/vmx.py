@@ -12,8 +12,6 @@ inferred, because the guest may use iSCSI. Bus sharing alone does not distinguis
 can differ from the host name, so the facts go to the node that the file is assigned to.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 

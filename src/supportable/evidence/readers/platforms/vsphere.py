@@ -3,8 +3,6 @@
 The hosts are not cluster nodes, and the list does not show where each guest runs, so the facts go to the node that the file is assigned to.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

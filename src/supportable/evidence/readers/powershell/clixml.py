@@ -5,8 +5,6 @@ This module finds each object's kind, such as `node` for `Get-ClusterNode`, and 
 Objects are identified by their type names, or by their properties if `Select-Object` has removed the types.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -6,8 +6,6 @@ The document can be an object, a list, or several results under arbitrary keys. 
 (`powershell_kinds`). No sample was available. The reader's name appears in reports and is kept for compatibility.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -10,8 +10,6 @@ No sample was available; the format follows Microsoft's cmdlet reference and was
 `#TYPE` line or by their columns. List properties are exported as their type name (`System.Object[]`) and are ignored.
 """
 
-from __future__ import annotations
-
 import csv
 import re
 from collections.abc import Iterator

@@ -6,8 +6,6 @@ them by kind, and hands them to the modules that know Windows, Exchange, SQL Ser
 Output with several Exchange servers covers an organisation and does not show which are cluster nodes, so it gives no node facts.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 

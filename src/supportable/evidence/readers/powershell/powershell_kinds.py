@@ -8,8 +8,6 @@ dsccommunity/FailoverClusterDsc, and published examples. Two products each have 
 ambiguous.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 from typing import NamedTuple

@@ -11,8 +11,6 @@ No sample was available; the format follows Microsoft's cmdlet reference. Object
 properties. Values truncated with dots are dropped. If a line is not recognised, no complete lists or absences are reported.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

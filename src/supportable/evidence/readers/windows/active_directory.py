@@ -4,8 +4,6 @@ Controllers with `OperatingSystem` "Windows Server 2016 Standard" and "Windows S
 oldest and newest release. A hint of the rank `INSTALLED` is a weak observation, which a stronger source for its field overrules.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -6,8 +6,6 @@ one kind of object. `command` says where the object is from, for citing it, and 
 HypervisorPresent is ignored, because it is also true on physical hosts that run a hypervisor.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

@@ -10,8 +10,6 @@ No sample can be redistributed; the format follows published examples. The table
 incomplete.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

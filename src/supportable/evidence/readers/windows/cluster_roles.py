@@ -6,8 +6,6 @@ A user's own `Get-ClusterResource` may be filtered, so only the list from our co
 Each conclusion is conditional: a stronger source for its field overrules it, and it counts only if other evidence meets its `needs`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject

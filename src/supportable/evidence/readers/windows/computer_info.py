@@ -5,8 +5,6 @@
 The format follows published examples. Empty properties are ones that the command could not retrieve, and are ignored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.machines import machine_name

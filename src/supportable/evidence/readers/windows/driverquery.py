@@ -7,8 +7,6 @@ Each driver becomes a `SoftwareEntry`, and `windows_software` finds its product.
 The format follows published output. Only `/v` shows whether a driver runs and where its file is; without it, a product is only installed.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from itertools import pairwise

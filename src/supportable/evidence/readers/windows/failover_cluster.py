@@ -10,8 +10,6 @@ JSON has the quorum type as a number, and the types changed in Windows Server 20
 witness), so the number alone does not determine the model.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 

@@ -9,8 +9,6 @@ This gives the loaded third-party driver `acmefltr`.
 The format follows Microsoft's page on blocking legacy filter drivers, and published output.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.evidence.readers.naming.signs import read_signs

@@ -10,8 +10,6 @@ The format follows published output in English. Software that does not use Micro
 such disks is not taken to have a single path.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@ Whether any cluster disk is mounted in a folder, for example, can be seen only b
 every disk, whose value is `None` if it cannot see that disk. `evidence/concluding/node_views.py` joins the parts of all nodes.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 

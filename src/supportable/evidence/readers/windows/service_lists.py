@@ -8,8 +8,6 @@ This shows that Windows failover clustering (`mscs`) is installed and runs. A co
 machine is in no cluster. Only top-level entries count, because services are repeated inside others as dependencies.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 
 from supportable.evidence.readers.naming.cluster_services import cluster_product

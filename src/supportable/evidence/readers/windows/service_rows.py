@@ -5,8 +5,6 @@
 No sample was available. The columns are the default ones: status, name and display name. Nothing follows from a missing service.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 

@@ -9,8 +9,6 @@ labels are translated but keep their order, so lines are identified by position 
 skipped.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

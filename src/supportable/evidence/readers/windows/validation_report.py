@@ -6,8 +6,6 @@ No sample was available. The elements and bits follow Microsoft's module AzStack
 elements alone, with the name and time of their file. `evidence/concluding/validations.py` turns the runs into facts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from datetime import date

@@ -9,8 +9,6 @@ This gives a run on 2026-10-05 that passed with warnings.
 The format follows published transcripts in English. None of them shows a failed run; its words are from scripts that evaluate the result.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

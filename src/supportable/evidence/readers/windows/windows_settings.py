@@ -6,8 +6,6 @@ A sign names a command, such as `Win32_PageFileSetting`, and values of its prope
 Properties may hold anything. They are only compared, and never become part of a fact or its source.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.naming.signs import read_setting_signs

@@ -8,8 +8,6 @@ A list may be filtered, so nothing follows from a missing name. Windows has hund
 only if its company or its folder shows that it comes from elsewhere.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

@@ -6,8 +6,6 @@ A running service with the display name "Tanium Client" gives the software Taniu
 A service's command line and account are never read. The collector adds `Company` and `HasDevice` to each driver.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.evidence.readers.naming.signs import NamedResource, read_signs

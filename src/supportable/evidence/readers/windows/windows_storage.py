@@ -6,8 +6,6 @@ The inputs are `Get-ClusterStorageSpacesDirect`, `Get-StoragePool`, `Get-Physica
 types as numbers (STORAGE_BUS_TYPE in winioctl.h). Primordial and local pools are ignored.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject, observe_at

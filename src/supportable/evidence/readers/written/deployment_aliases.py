@@ -12,8 +12,6 @@ have alone. This module then makes the choices that depend on several lines, in 
 Only known aliases and the names of products are rewritten. Any other key is left for `deployment_walk.py` to read or report.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -9,8 +9,6 @@ The main application gets the facts of the file. The others become programs, whi
     database: SQL Server 2019 Express
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@
 each, as far as they are known. `record_products` finds such products in the values of other keys, such as `storage`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.errors import ErrorDetail, Place, nearest

@@ -4,8 +4,6 @@
 keys pass lines around.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

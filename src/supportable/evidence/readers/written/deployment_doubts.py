@@ -8,8 +8,6 @@
 A doubt is recorded as `UnclearInput`: the fields that it concerns, and the values that they might have.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from supportable.errors import ErrorDetail

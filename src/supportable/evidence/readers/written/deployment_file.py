@@ -8,8 +8,6 @@ Every field is optional. An omitted or `null` field is unknown, `none` means abs
 `partial: true`. Keys and values can be identifiers or common names. All problems in a file are reported together.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import partial

@@ -3,8 +3,6 @@
 A guessed key is one that users try without reading the documentation, such as `database: PostgreSQL 16` for `workload.product`.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.errors import Place

@@ -3,8 +3,6 @@
 `hosts: 3` with `os: ESXi 8` describes hosts. `os: RHEL 9` shows a guest, so a hypervisor in the same file is only its platform.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.names.aliases import letters_of

@@ -10,8 +10,6 @@ These lines are values with unknown words, unknown items of `uses`, and unknown 
 Remarks such as `memory: ballooning` come last. The `_record` functions that return a truth value say whether they read their line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from supportable.errors import ErrorDetail, Place

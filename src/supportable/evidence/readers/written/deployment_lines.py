@@ -7,8 +7,6 @@ that it may stand for as an alias. `meanings_of(key, TABLE)` looks a key up in o
 This module reads the shape of a line; `deployment_values.py` reads a single value.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 
@@ -147,13 +145,13 @@ def _split_names(line: KeyLine, meanings: tuple[str, ...]) -> list[KeyLine]:
     for gap in _BETWEEN_NAMES.finditer(text):
         names = text[: gap.start()], text[gap.end() :]
         fields = [choose_field(name, (*meanings, _STORE)) or "" for name in names]
-        if not all(fields) or fields[0] == fields[1] or not all(map(is_read_whole, names, fields)):
+        if not all(fields) or fields[0] == fields[1] or not all(map(is_read_whole, names, fields, strict=False)):
             continue
         # The gap may lie within the name of a release: `SQL` is a product, and `Server 2022` another.
         release = read_value(text, line.field).stated.get(WORKLOAD_RELEASE)
         releases_of_parts = {read_value(name, field).stated.get(WORKLOAD_RELEASE) for name, field in zip(names, fields, strict=True)}
         if release is None or releases_of_parts - {None} == {release}:
-            return list(map(line.rewrite, fields, names))
+            return list(map(line.rewrite, fields, names, strict=False))
     return []
 
 

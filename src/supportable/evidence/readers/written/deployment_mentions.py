@@ -4,8 +4,6 @@
 could be secrets.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from fnmatch import fnmatch
 

@@ -4,8 +4,6 @@ A likely typo is an error that stops the check: `nodse: 2` gives "did you mean `
 impossible number. The rest is left unread, which means that the check goes on and the answer lists it as not recognised.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.errors import ErrorDetail, nearest

@@ -4,8 +4,6 @@
 No two nodes are ever merged.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.errors import ErrorDetail

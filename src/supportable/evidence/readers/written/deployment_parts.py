@@ -13,8 +13,6 @@ A meaning from it always states `ORDINARY_PARTS`. `system` has the facts of the 
 Each `_record` function returns whether it read its line completely. That is also false if another line contradicts it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection
 

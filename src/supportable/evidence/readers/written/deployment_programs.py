@@ -8,8 +8,6 @@ Unlike a name under `software`, an item here is never taken for the main applica
 system has can be written down, and read again.
 """
 
-from __future__ import annotations
-
 from supportable.errors import ErrorDetail
 from supportable.evidence.readers.written.deployment_facts import FactLocation, WrittenFacts
 from supportable.evidence.readers.written.deployment_keys import is_null

@@ -3,8 +3,6 @@
 A mistake in a deployment file stops the check, so a Kubernetes manifest or a Makefile with a line `cluster:` must not be taken for one.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.readers.reader import Evidence

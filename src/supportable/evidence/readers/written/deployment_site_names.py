@@ -4,8 +4,6 @@
 nodes, as in `witness: {server: a}`, is a member of the cluster.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.errors import nearest

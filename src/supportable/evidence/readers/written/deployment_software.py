@@ -4,8 +4,6 @@ Each becomes a program. A name that means something else here does not: a produc
 role of the system.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 

@@ -4,8 +4,6 @@ A value is an identifier (`rhel-9`) or a name (`RHEL 9.4`). A name has been pars
 that it implies, and its unread words. Besides the facts, a `ParsedPhrase` is recorded, so that the answer can say how it was read.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.errors import nearest

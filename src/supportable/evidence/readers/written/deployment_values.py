@@ -11,8 +11,6 @@
 A line that is rewritten to `notes` or `description` gets no field. Some notes, such as `memory: ballooning`, are read later as free words.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.names import aliases
 from supportable.evidence.names.written import read_value
 from supportable.evidence.readers.written.deployment_details import VERSION, KeyLine

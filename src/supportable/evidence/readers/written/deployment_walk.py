@@ -10,8 +10,6 @@ A value is tried as an identifier (`rhel-9`), and then as a name (`RHEL 9.4`). W
 again by `deployment_leftovers.py` once the rest of the file is known.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Iterator
 

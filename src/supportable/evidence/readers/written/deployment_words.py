@@ -12,8 +12,6 @@ and which words were `read` and which stayed `unread`.
 has the facts of the file so far, and `item` is the node that a line is under. A `quotation` is the text that the answer shows for a line.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator
 from itertools import cycle
 from textwrap import shorten

@@ -1,7 +1,5 @@
 """Recognises deployment files and waiver files by their top-level keys, without parsing them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 

@@ -5,8 +5,6 @@ and the clause's digest, which shows whether the rule has changed since. All pro
 waiver is never applied.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.errors import WaiverFileError

@@ -9,8 +9,6 @@ If the only condition is "service pack at least 2", then 0 and 1 are in one clas
 'CASE WHEN sp < 2 THEN 1 ELSE CASE WHEN sp IS NOT NULL THEN 2 ELSE 0 END END'
 """
 
-from __future__ import annotations
-
 from supportable.facts.fact import Value
 from supportable.facts.versions import VersionKey
 from supportable.fleet.engines.sql import syntax

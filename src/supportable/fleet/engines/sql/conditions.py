@@ -18,8 +18,6 @@ A *whole* field or condition is about the deployment as a whole, rather than one
 codes of several fields of one item. `_write_` methods return the SQL that computes something, and `_read_` methods the column that has it.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping
 from functools import partial

@@ -8,8 +8,6 @@ A state stands for the rows of the matrix that still fit. States with the same f
 that the matrix makes, not with the number of combinations.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from supportable.facts.conditions import Matrix

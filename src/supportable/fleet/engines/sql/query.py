@@ -14,8 +14,6 @@ clauses, and the marks of a bounded number of clauses. Columns that no later sta
 3. The outer SELECT, which renames the words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 

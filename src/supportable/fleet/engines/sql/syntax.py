@@ -4,8 +4,6 @@ Text from a pack or a user enters a query only through `literal` and `identifier
 this file.
 """
 
-from __future__ import annotations
-
 import re
 
 from supportable.facts.versions import VersionKey

@@ -9,8 +9,6 @@ each of which sets one or more fields. `propose_field` tries in this order:
 4. The name table or field that knows the most values. Unless the header agrees, one of those values must belong to no other field.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 from functools import partial

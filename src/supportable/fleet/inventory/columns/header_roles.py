@@ -5,8 +5,6 @@ are listed in the `exports` tables of the packs (the folders of vendors' rules).
 In a hypervisor's list of virtual machines (`lists_guests`), such as `VM,Cluster,Host`, `Cluster` and `Host` get no role.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from functools import partial

@@ -4,8 +4,6 @@ With the columns `Cluster` and `Server`, the key is `Cluster`, and each row is o
 The rows are needed as well as the headers: several columns can name a machine, and different customers can use the same cluster id.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence

@@ -11,8 +11,6 @@ Bare versions never identify a product by themselves, because `7.9` is a release
 `choose_strategies` picks the main one for each role. `find_extra_strategies` then finds releases in the remaining columns.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Under `Host,Name,OS`, `Name` may hold the programs on each host, or its guests. 
 A program is on several hosts, and has a version, a publisher or the name of a release.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Such a column is normally not read at all. If the mapping (the user's file that 
 `SecretCells` replaces its cells by pseudonyms: `hidden-` and twelve hexadecimal digits, the same for equal cells.
 """
 
-from __future__ import annotations
-
 import hmac
 import re
 import unicodedata

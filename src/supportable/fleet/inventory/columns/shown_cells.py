@@ -9,8 +9,6 @@ only the releases are.
 A plain word may be a password too. Only its row can tell that, so `formats/noted_secrets.py` finds such cells.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections.abc import Callable

@@ -5,8 +5,6 @@ A role says what a column holds: `machine`, `cluster` (its name), `system` (the 
 "Pacemaker", and `clustered` if it holds yes and no. A profile is a column's header with its most frequent values.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 

@@ -4,8 +4,6 @@ Each file is read as the `check` command would read it. The columns are `Host` (
 other field (property) that was found, by its full name, such as `nodes.virtual`.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from functools import cached_property
@@ -55,7 +53,7 @@ def _is_about_one_host(text: str) -> bool:
     """Whether a file is a single JSON document with facts at its top, and not a list of rows or one line of JSON Lines."""
     try:
         document = json.loads(text)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
     keys = {key.removeprefix("ansible_") for key in document} if isinstance(document, dict) else set()
     return "facts" in keys or ("distribution" in keys and "\n" in text.strip())
@@ -92,7 +90,7 @@ def _row_of(path: Path) -> dict[str, str]:
     try:
         with path.open("rb") as file:
             reading = read_files({path.name: file.read(_BYTES_AT_MOST)})
-    except (OSError, SupportableError):
+    except OSError, SupportableError:
         return {}
     nodes = reading.deployment.nodes
     if READER.name not in dict(reading.read).values() or len(nodes) > 1:

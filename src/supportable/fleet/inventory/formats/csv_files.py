@@ -9,8 +9,6 @@ DuckDB then reads the rows. An uneven row (one with too few or too many cells) c
 line is reported to the `InventoryTally`, with its line number in the original file.
 """
 
-from __future__ import annotations
-
 import glob
 import heapq
 from collections.abc import Collection, Iterable, Iterator, Sequence

@@ -3,8 +3,6 @@
 Each source stays in one transaction, so all reads see the same rows. Messages never repeat a URL, because it may contain a password.
 """
 
-from __future__ import annotations
-
 import sqlite3
 from collections.abc import Iterator, Sequence
 from pathlib import Path

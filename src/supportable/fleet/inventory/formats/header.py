@@ -6,8 +6,6 @@ above `srv02,RHEL 8`, the table has no header, and its columns are called `colum
 what each column means, by these names.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Sequence
 from itertools import takewhile

@@ -4,8 +4,6 @@ DuckDB 2.0 notices the signal, but waits for each thread's task unless the conne
 into an error of its own.
 """
 
-from __future__ import annotations
-
 import signal
 import threading
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ Each row gets the cells of the other sheet's row whose column `join.matches` equ
 are named `SHEET.COLUMN`, such as `vHost.ESX Version`. If several rows match and disagree, the cell is empty.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property

@@ -6,8 +6,6 @@ page of a longer export, so an `ExportPage` records what it says about the other
 A document may also be a single row, and have a list among its cells, such as a machine's disks. Its keys tell, and never its line breaks.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import suppress

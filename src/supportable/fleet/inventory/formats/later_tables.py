@@ -4,8 +4,6 @@ Below a list of servers, someone may have added a table headed `Login,Password`.
 as `OS`, and would be reported as unrecognised operating systems. So that header and the passwords below it are emptied.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from pathlib import Path

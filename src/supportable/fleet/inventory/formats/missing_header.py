@@ -4,8 +4,6 @@ Each cell of the row is compared with the column below it. `Server,OS` above `sr
 a header). `srv01,RHEL 7` above the same row is data: `RHEL 7` is a release above releases, and `srv01` is shaped like `srv02`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -6,8 +6,6 @@ a stored upload. A text that also stands in an ordinary place is no secret, like
 The mapping is the user's file that says what each column means. A row is *understood* if it reads a fact from it, other than a name.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence

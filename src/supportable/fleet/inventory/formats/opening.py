@@ -7,8 +7,6 @@ Batches come in source order and are not cached, so an inventory can be read rep
 `InventoryTally` that the caller passes; a file that cannot be read at all is an error.
 """
 
-from __future__ import annotations
-
 import glob
 from collections.abc import Callable, Collection, Iterator, Sequence
 from contextlib import AbstractContextManager

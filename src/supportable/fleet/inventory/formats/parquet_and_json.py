@@ -5,8 +5,6 @@ Each key of a JSON line is a column, and its value is read as text: `{"host": "d
 to the `InventoryTally` with its line number.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterator, Sequence
 from functools import cached_property
@@ -102,7 +100,7 @@ class JsonLines(RowSource):
                 sampled_lines += bool(line.strip())
                 try:
                     row = json.loads(line)
-                except (ValueError, RecursionError):
+                except ValueError, RecursionError:
                     continue
                 if not isinstance(row, dict):
                     continue

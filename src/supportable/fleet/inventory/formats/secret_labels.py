@@ -4,8 +4,6 @@ Machines have similar names, so there are three degrees, each within the one bef
 is likely one, and `Root PW` is certainly one. `pw-sql01` is none.
 """
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 from itertools import accumulate

@@ -4,8 +4,6 @@ The reader, python-calamine, allocates the whole rectangle around a sheet's valu
 So the addresses in the sheet's XML are rewritten, without the long runs of empty rows and columns.
 """
 
-from __future__ import annotations
-
 import io
 import re
 import zipfile

@@ -1,7 +1,5 @@
 """What every file or database table of an inventory offers, whatever its format: its columns, and its rows as Arrow record batches."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterator, Sequence
 from itertools import count

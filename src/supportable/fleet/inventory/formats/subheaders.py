@@ -6,8 +6,6 @@
 This gives the columns `Server`, `OS Name` and `OS Version`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.fleet.inventory.columns.header_roles import guess_roles, is_about_other_thing

@@ -4,8 +4,6 @@ Under the header `Server,OS,Notes`, the lines `db1,RHEL 8` and `db1,RHEL 8,old, 
 In a table with a column of secrets, no such line is read.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from functools import lru_cache

@@ -4,8 +4,6 @@ Under `Server,Cluster,OS`, the row `Zugangscode,wombat77,` may be a note, so its
 explained, and stays, if it is part of its machine's name, or if an understood row has it apart from its numbers: `sql-7` beside `sql-1`.
 """
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
 from typing import Any

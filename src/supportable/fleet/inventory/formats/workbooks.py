@@ -5,8 +5,6 @@ nodes, is copied to each of them. A cell merged across columns is a title, and i
 RVTools exports VMware's inventory as many sheets, of which `vInfo` lists the virtual machines.
 """
 
-from __future__ import annotations
-
 import csv
 import re
 from collections.abc import Iterator, Mapping, Sequence

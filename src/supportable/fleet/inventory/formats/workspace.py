@@ -3,8 +3,6 @@
 The columnar libraries are an optional extra, imported only when a workspace is created. DuckDB never downloads anything here.
 """
 
-from __future__ import annotations
-
 import tempfile
 import zlib
 from collections.abc import Iterator

@@ -8,8 +8,6 @@ with two exceptions for exports:
   `None` means no in a yes/no column and in a column of extended support.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping
 from functools import partial

@@ -1,7 +1,5 @@
 """Find the column of an inventory that a name in a mapping means: `os_version` also finds the header `OS Version`."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Reads the name of a program as a list of installed software has it, among drivers and tools that are named after servers."""
 
-from __future__ import annotations
-
 import re
 
 from supportable.evidence.names.applications import is_made_for_product, read_application

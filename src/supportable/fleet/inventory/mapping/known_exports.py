@@ -1,7 +1,5 @@
 """Load `names/exports.yaml`: the words and patterns by which headers and cells in exported lists of servers are recognised."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import cache, partial

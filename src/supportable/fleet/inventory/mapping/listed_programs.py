@@ -3,8 +3,6 @@
 A row has fields for only one program, its main application, so that one comes first.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from supportable.evidence.names.applications import order_application, split_applications, split_list

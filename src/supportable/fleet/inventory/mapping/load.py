@@ -4,8 +4,6 @@ A column with `names: operating-systems` is read through the name table of that 
 several fields. The built-in tables are defined here. A table in a mapping extends the built-in one of the same name.
 """
 
-from __future__ import annotations
-
 from pathlib import Path
 from types import MappingProxyType
 

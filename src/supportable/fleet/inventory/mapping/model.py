@@ -10,8 +10,6 @@ Unrecognised text is never guessed or treated as absent. `None`, `null` and `n/a
 `none` in lower case says that there is no such thing, but not in a column with a name table. A column of free text keeps all these words.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from types import MappingProxyType

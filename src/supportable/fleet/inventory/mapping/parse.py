@@ -11,8 +11,6 @@
 invalid part is left out so that parsing can continue. A mapping with problems must not be used, even though one is returned.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from supportable.facts.fact import Absence, Value

@@ -9,8 +9,6 @@
 deployment, such as its nodes. An invalid entry is added to `problems` and left out.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from supportable.evidence.names.short_releases import KERNEL

@@ -3,8 +3,6 @@
 What is wrong is added to `problems`, with a hint on how to correct it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.facts.fact import ABSENT, Absence, Value

@@ -1,7 +1,5 @@
 """Parse the keys of a mapping that describe the layout of the inventory: its format, its key, and the tables joined to it."""
 
-from __future__ import annotations
-
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar, as_list
 from supportable.fleet.inventory.mapping.model import MembersFile, SheetJoin
@@ -36,7 +34,7 @@ def parse_csv(tree: YamlMapping, problems: Problems) -> tuple[str | None, str | 
 def _is_encoding(text: str) -> bool:
     try:
         return isinstance("a".encode(text), bytes)
-    except (LookupError, UnicodeError, ValueError):
+    except LookupError, UnicodeError, ValueError:
         return False
 
 

@@ -1,7 +1,5 @@
 """Read scalars, lists and pairs from the YAML tree of a mapping, recording a problem for any other shape."""
 
-from __future__ import annotations
-
 from supportable.files.yaml_checks import Problems, one_of, place_of, required_scalar
 from supportable.files.yaml_nodes import YamlList, YamlMapping, YamlNode, YamlScalar, as_list
 

@@ -7,8 +7,6 @@ forms the same groups, such as that cluster's id, is rejected with it.
 `roles` lists the columns by what they seem to hold, such as `{"machine": ["Host"], "cluster": ["Cluster"]}`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -11,8 +11,6 @@
 These functions avoid mapping two columns to one fact, because any disagreement would make it unknown.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple

@@ -7,8 +7,6 @@ A *role* is what a column seems to hold: `machine`, `cluster`, `system` (the ope
 (the cluster software), `platform` (the hypervisor) and so on.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence

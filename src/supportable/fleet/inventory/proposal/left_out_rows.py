@@ -5,8 +5,6 @@ Templates of virtual machines run nothing, so they are skipped at once. Retired 
     # leave_out: {Status: ["Retired"]}   # 1 row of retired machines
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping, Sequence
 

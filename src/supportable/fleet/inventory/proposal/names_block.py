@@ -7,8 +7,6 @@ Under the name table that failed to read it, such as `operating-systems`, each c
 An entry is filled in where there is a good guess: for a bare version of Windows, and for a hypervisor among the operating systems.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Sequence
 

@@ -4,8 +4,6 @@ A key is the column, or columns, whose cells are equal for the machines of one c
 and the first `clusters`, each like `{"name": "c1", "rows": 2, "machines": ["a1", "a2"]}`.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Sequence
 from typing import Any

@@ -5,8 +5,6 @@ header, `columns/` guesses the column's *role*: `machine`, `system` (the operati
 Only the first rows are sampled, so rare values can be missed.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Sequence
 from contextlib import suppress

@@ -9,8 +9,6 @@ A column is about both the operating system (the role `system`) and the applicat
 as `DB ESU` does.
 """
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Collection, Sequence

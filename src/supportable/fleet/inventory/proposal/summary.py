@@ -5,8 +5,6 @@
 A second sentence says how to save the mapping and correct it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from supportable.evidence.names.keys import label

@@ -12,8 +12,6 @@ For the headers `Cluster, Host, OS`, its main lines are:
 show is switched on; guesses and questions are written as comments.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 

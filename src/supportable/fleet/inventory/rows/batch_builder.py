@@ -5,8 +5,6 @@ as `key`, `nodes` (a list of structs, one per node) and `nodes|complete` (whethe
 A field that can be known to be absent has a second column, such as `cluster.service|absent`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache, reduce
 from typing import Any

@@ -5,8 +5,6 @@ recognised, or whose rows disagree, stays unknown. To tell these cases apart, a 
 wherever a cell says anything about the field. If the mapping can set `nodes.virtual`, only machines known to be virtual get a hypervisor.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any

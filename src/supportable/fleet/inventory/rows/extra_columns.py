@@ -7,8 +7,6 @@ A row has fields for only one system, so each cell that names a release is compa
 - Otherwise, and if the cell has other words too, it is reported as not checked, and the system is never "supported".
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -3,8 +3,6 @@
 A column of operating systems with `RHEL 8.6`, the unrecognised `Acme OS 3` and an empty cell has one.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

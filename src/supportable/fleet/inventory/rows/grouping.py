@@ -7,8 +7,6 @@ and is recorded in the tally as a *dispute* of that key, so that no default is a
 Memory stays bounded because DuckDB sorts the rows, on disk if necessary, and only a batch of keys is merged at a time.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import groupby, islice
 from operator import itemgetter

@@ -8,8 +8,6 @@ through them. `IdleHosts` is used in this order:
 3. `list_rows`, after the last batch.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 

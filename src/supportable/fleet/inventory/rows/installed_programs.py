@@ -3,8 +3,6 @@
 A program with end dates is recorded as installed. Any other is only counted: it changes no result, and a machine has hundreds.
 """
 
-from __future__ import annotations
-
 from supportable.evidence.names.applications import read_application, write_program
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program

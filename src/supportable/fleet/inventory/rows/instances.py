@@ -3,8 +3,6 @@
 The plain key is kept for a default instance such as `MSSQLSERVER`, and if the key already ends with the instance's name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Read a column of text that holds lists as JSON, such as the CSV cell `[{"name": "a1"}, {"name": "a2"}]` for the nodes of a cluster."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from supportable.fleet.inventory.cells import cell_type, is_text, text_column

@@ -9,8 +9,6 @@ The mapping's `without_key` chooses what happens to such a machine:
 A row without a machine may be a title or a total, so none of this applies to it: it keeps its own cell for the cluster.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from supportable.errors import Place

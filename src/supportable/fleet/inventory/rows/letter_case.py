@@ -3,8 +3,6 @@
 Spellings are compared only within one owner, because two customers may each have a cluster of that name.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

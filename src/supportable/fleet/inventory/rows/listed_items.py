@@ -8,8 +8,6 @@ Such a list is a *listing*, and its members are *items*. A row can hold them in 
 The items of all rows are kept in one sequence. `offsets` says where each row's begin: `[0, 2, 5]` for rows with two and three nodes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

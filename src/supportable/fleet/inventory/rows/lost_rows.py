@@ -4,8 +4,6 @@ The tally has them in two forms: `malformed` rows could not be parsed, and have 
 among the rows, so their file is read again to find the line. A cell that is not shown is named by its line in the same way.
 """
 
-from __future__ import annotations
-
 import os.path
 from collections.abc import Collection, Iterator, Sequence
 from itertools import islice

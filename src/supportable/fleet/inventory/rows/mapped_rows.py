@@ -8,8 +8,6 @@ Reading also fills the `tally`, from which the report is made: skipped rows, unr
 a short mark for something unclear, such as the name of a field on which two columns disagree (`fleet/rows/normal_form.py` lists the forms).
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import reduce

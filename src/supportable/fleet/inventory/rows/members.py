@@ -4,8 +4,6 @@ Rows with the same *key* are checked together. A machine's key is its cluster, o
 `EX1.corp.example` and `ex1` are the same machine, and letter case does not split a cluster. A machine in two clusters gets no key.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from pathlib import Path

@@ -3,8 +3,6 @@
 `release_search.py` chooses the cells. A `NamedRelease` has the words of one mention, and the releases that they can mean.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import suppress

@@ -5,8 +5,6 @@
   that a mapping names under `exact` has the real release for some rows.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import partial
 from typing import Any

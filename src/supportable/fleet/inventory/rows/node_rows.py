@@ -8,8 +8,6 @@ is `[0, 0, 1]`, the run of each row.
 A fact about the cluster on which the rows of a run disagree is unknown. Of these facts, only the application's version may differ.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -9,8 +9,6 @@ The rows are sorted, and those of one cluster form a *run*. `starts` has the fir
 The way back, "any row of the run", is `logical_or.reduceat(mask, starts)`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ That form has one row per deployment (a cluster or machine), and columns such as
 Keys are used as they are: two rows with the same key are two deployments here, whereas a mapping would merge them.
 """
 
-from __future__ import annotations
-
 import glob
 from collections.abc import Iterator
 from pathlib import Path
@@ -75,7 +73,7 @@ def is_normalised(where: str) -> bool:
     require_libraries()
     try:
         names = set(parquet.read_schema(files[0]).names)
-    except (pyarrow.ArrowException, OSError):
+    except pyarrow.ArrowException, OSError:
         return files[0].endswith(".parquet")
     others = names - {KEY}
     # `|` is in names such as `nodes|complete`.

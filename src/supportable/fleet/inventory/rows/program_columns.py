@@ -4,8 +4,6 @@ A row has fields for only one application. The cell with the highest-ranking one
 `SQL Server 2019` and `SQL Server Standard` are one application. The programs of every other cell run beside it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ In a cluster, a program with dates belongs to the node in whose row it stands. W
 are merged, so it waits here until then. A program without dates never names a node, and so keeps no two systems apart.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 

@@ -11,8 +11,6 @@ Arrow sorts out the cells that cannot name a release, and Python reads each of t
 suggests: `machine`, `notes`, `system` (the operating system), `platform` (the hypervisor) and so on.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import lru_cache

@@ -3,8 +3,6 @@
 They are checked all the same, because a status is often out of date.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from typing import Any

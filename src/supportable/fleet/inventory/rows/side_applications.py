@@ -7,8 +7,6 @@ Rows of equal rank, such as those of two databases, are left to `node_versions.p
 `clear_side_cells` does this by columns, for rows that are machines. `clear_side_rows` does it for rows that are whole clusters.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -7,8 +7,6 @@ What is not understood is counted in the tally for the report, and gives *doubts
 assumes no default in their place (`fleet/rows/normal_form.py` lists their forms).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import lru_cache

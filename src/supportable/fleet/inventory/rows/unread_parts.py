@@ -4,8 +4,6 @@ If a workbook was read at its sheet `Windows`, and the sheet `Linux` lists serve
 goes for other lists in a JSON document, and for an unmapped column with more exact releases.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 
