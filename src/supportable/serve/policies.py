@@ -41,7 +41,8 @@ class Policies(NamedTuple):
     def clause(self, name: str) -> dict[str, Any]:
         """Return a clause or topic clause; its id must be in `pack_of`."""
         pack = self.packs[self.pack_of[name]]
-        return next(clause for clause in (*pack["clauses"], *pack["topic_clauses"]) if clause["id"] == name)
+        clauses: list[dict[str, Any]] = [*pack["clauses"], *pack["topic_clauses"]]
+        return next(clause for clause in clauses if clause["id"] == name)
 
 
 def policies_of(packs: Sequence[Pack]) -> Policies:

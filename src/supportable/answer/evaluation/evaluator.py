@@ -94,7 +94,7 @@ class _FactIds(dict[str, int]):
         return fact_id
 
 
-def _as_tuple(fact: Fact | None) -> Hashable:
+def _as_tuple(fact: Fact | None) -> tuple[object, ...] | None:
     """Return a fact as a plain tuple, which is hashed and compared many times faster."""
     return None if fact is None else (type(fact), *fact)
 

@@ -17,8 +17,8 @@ def identify_facts(deployment: Deployment) -> Hashable:
     return tuple(deployment.facts.items()), *_identify_listings(deployment.listings), *others
 
 
-def _identify_listings(listings: Mapping[str, Listing]) -> list[Hashable]:
-    keys: list[Hashable] = []
+def _identify_listings(listings: Mapping[str, Listing]) -> list[object]:
+    keys: list[object] = []
     for name, listing in listings.items():
         items = tuple((item.name, *item.facts.items()) for item in (*listing.items, *listing.ended))
         keys.append((name, listing._replace(items=(), ended=()), len(listing.items), items))

@@ -122,7 +122,7 @@ def _fit_items(items: Sequence[_Item], max_lines: int) -> list[str]:
 
 
 def _with_headings(items: Sequence[_Item]) -> list[str]:
-    lines = []
+    lines: list[str] = []
     for heading, group in groupby(items, key=lambda item: item.heading):
         lines += ["", heading] if heading else [""]
         lines += [line for item in group for line in item.lines]

@@ -166,7 +166,7 @@ class ClassCoder:
         if not len(self.texts):
             return np.full(len(array), self.classes.other, self.type)
         text_indices = pc.index_in(array, value_set=self.texts.cast(array.type))
-        codes = self.table.take(_raw_values(text_indices, np.int32), mode="clip")
+        codes: Codes = self.table.take(_raw_values(text_indices, np.int32), mode="clip")
         is_named = mask_valid(text_indices)
         return codes if is_named is None else np.where(is_named.view(np.bool_), codes, self.type(self.classes.other))
 

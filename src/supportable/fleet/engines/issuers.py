@@ -100,7 +100,7 @@ class IssuerJudge:
         if self.searching:
             patterns = self.undecided.note(batch, masks, levels)
         else:
-            patterns = np.where(levels.covered & ~levels.decided, NOT_STORED, DECIDED)
+            patterns = np.where(levels.covered & ~levels.decided, NOT_STORED, DECIDED).astype(np.int32)
         if not rows_wanted:
             return None
         applies_index = np.where(levels.applies, 0, np.where(levels.covered, 1, 2)).astype(np.int8)

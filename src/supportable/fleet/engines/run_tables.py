@@ -207,7 +207,8 @@ def _run_step(step: Any, codes: list[Codes], rows: int) -> Codes:
         case lookup_steps.TableCodes((), _, table):  # A constant: without inputs, the table has one entry.
             return np.repeat(table, rows)
         case lookup_steps.TableCodes(inputs, strides, table):
-            return table.take(_table_indices(inputs, strides, codes, slice(None), len(table)), mode="clip")
+            taken: Codes = table.take(_table_indices(inputs, strides, codes, slice(None), len(table)), mode="clip")
+            return taken
         case lookup_steps.JoinCodes(inputs, least):
             joined = codes[inputs[0]]
             for source in inputs[1:]:
@@ -221,7 +222,7 @@ def _table_indices(inputs: tuple[int, ...], strides: tuple[int, ...], codes: lis
     index_type = np.uint16 if size <= 1 << 16 else np.intp
     indices: NDArray[Any] | None = None
     for source, stride in zip(inputs, strides, strict=True):
-        term = codes[source][rows].astype(index_type)
+        term: NDArray[Any] = codes[source][rows].astype(index_type)
         if stride != 1:
             np.multiply(term, index_type(stride), term)
         indices = term if indices is None else np.add(indices, term, indices)
