@@ -214,4 +214,4 @@ def _number_in_runs(texts: Any, runs_of_nodes: Any) -> Any:
 def find_run_starts(keys: Any) -> Any:
     """Return the positions at which the runs of equal keys begin in a sorted column."""
     ends = pc.run_end_encode(keys).run_ends.to_numpy()
-    return numpy.append(0, ends)[:-1]
+    return numpy.concatenate([[0], ends])[:-1]
