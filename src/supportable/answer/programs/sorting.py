@@ -23,7 +23,7 @@ from supportable.program_dates.support import Standing, find_distro_support, fin
 def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -> SortedPrograms:
     """Classify the programs by how they are judged on a day."""
     classified = SortedPrograms(ruled=[], dated=[], doubtful=[], undated=[])
-    for program in programs:
+    for program in (*programs, *_find_in_accepted_names(programs, stated)):
         is_mentioned = program.presence is Presence.MENTIONED
         if _has_rules(program):
             if _is_undated_package(program, stated, as_of):
@@ -40,6 +40,20 @@ def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -
     return classified
 
 
+def _find_in_accepted_names(programs: Sequence[Program], stated: Deployment) -> Iterator[Program]:
+    """Yield `Tomcat 8.5` as a mention, if the user accepted `Shop on Tomcat 8.5`. Only what has no dates can be accepted."""
+    if not stated.accepted:
+        return
+    # Imported lazily for fast startup: most files accept nothing.
+    from supportable.evidence.names.acceptance import is_among
+    from supportable.evidence.names.running_releases import list_mentioned_programs
+
+    for program in programs:
+        if program.presence is Presence.RUNNING and is_among(program.full_name, stated.accepted):
+            for name in list_mentioned_programs(program.full_name):
+                yield program._replace(name=name, version="", presence=Presence.MENTIONED)
+
+
 def _has_rules(program: Program) -> bool:
     """Return whether a pack knows the release. An appliance in a user's list has no operating system for the rules to work on."""
     facts = read_application(program.full_name)
@@ -50,7 +64,7 @@ def _has_rules(program: Program) -> bool:
 def _add_dating(dating: ProgramDates, classified: SortedPrograms) -> None:
     presence, standing = dating.program.presence, dating.support.standing
     if presence is Presence.MENTIONED:
-        if standing is Standing.ENDED:
+        if standing in (Standing.ENDED, Standing.WHOSE_PACKAGE):
             classified.doubtful.append(dating)
     elif standing in (Standing.SUPPORTED, Standing.ENDED):
         classified.dated.append(dating)

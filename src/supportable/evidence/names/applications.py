@@ -167,14 +167,25 @@ def split_list(text: str) -> list[str]:
     """
     pieces = []
     for piece in _split_outside_brackets(text, _BETWEEN_PROGRAMS):
-        parts = _split_outside_brackets(piece, _WEAK_SEPARATORS)
-        has_release = len(parts) > 1 and any(read_application(part.strip()) for part in parts)
-        pieces += parts if has_release else [piece]
+        pieces += _split_beside_release(piece) if _WEAK_SEPARATORS.search(piece) else [piece]
     return [" ".join(piece.split()) for piece in pieces if piece.strip()]
 
 
-def _split_outside_brackets(text: str, separator: re.Pattern[str]) -> list[str]:
+def _split_beside_release(text: str) -> list[str]:
+    """Split a text at its weak separators, if one of the parts is then nothing but a release."""
+    # Imported lazily for fast startup: few names have such a separator.
+    from supportable.evidence.names.dated_names import locate_dated_names
+
+    dated_names = [text[start:end] for start, end in locate_dated_names(text)]
+    parts = _split_outside_brackets(text, _WEAK_SEPARATORS, whole_names=dated_names)
+    has_release = any(part.strip() in dated_names or read_application(part.strip()) for part in parts)
+    return parts if has_release else [text]
+
+
+def _split_outside_brackets(text: str, separator: re.Pattern[str], whole_names: Iterable[str] = ()) -> list[str]:
     masked = text
+    for name in whole_names:
+        masked = masked.replace(name, "_" * len(name))
     for unbroken in (_IN_BRACKETS, _PACKAGE_VERSION):
         masked = unbroken.sub(lambda part: "_" * len(part[0]), masked)
     pieces = []

@@ -8,12 +8,14 @@ Each release counts, unless the words directly beside it say that it is gone, or
 
 import re
 from collections.abc import Collection, Iterator
+from functools import partial
 from typing import NamedTuple
 
 from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.named_values import Facts
 from supportable.evidence.names.product_parts import is_add_on, is_only_part
 from supportable.evidence.names.release_names import RELEASE_FIELDS, is_only_release, locate_releases, read_release_name
+from supportable.facts.catalogue import per_catalogue
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 
 _CONTEXT_CHARS = 80
@@ -69,13 +71,39 @@ def list_running(text: str) -> Iterator[NamedRelease]:
     """Yield each release, except a former one and that of a client, a driver, a tool or an update."""
     for piece in split_list(text):
         for start, end in locate_releases(piece):
-            name, before, after = piece[start:end], piece[max(start - _CONTEXT_CHARS, 0) : start], piece[end : end + _CONTEXT_CHARS]
-            if _ASSET_TAG.fullmatch(name) or _is_former(before, name, after) or is_only_part(before, after) or is_add_on(before):
+            before, name, after = _cut_out(piece, start, end)
+            if _ASSET_TAG.fullmatch(name) or not _may_run(before, name, after):
                 continue
             is_alone = is_only_release(piece, name)
             is_vague = _TOO_SHORT.match(name) or (_ANY_SERVER.match(name) and _NAME_BEFORE.search(before))
             if is_alone or not is_vague:
                 yield NamedRelease(name, is_alone)
+
+
+@partial(per_catalogue, maxsize=16384)
+def list_mentioned_programs(name: str) -> list[str]:
+    """Return the programs that have only end dates, in a name that is more than one of them.
+
+    >>> [list_mentioned_programs(name) for name in ("Shop on Tomcat 8.5", "Shop (was Tomcat 8.5)", "Tomcat 8.5")]
+    [['Tomcat 8.5'], [], []]
+    """
+    # Imported lazily for fast startup: most systems have no such name.
+    from supportable.evidence.names.dated_names import locate_dated_names
+    from supportable.program_dates.own_dates import known_table
+
+    if known_table().match(name):
+        return []
+    cuts = [_cut_out(name, start, end) for start, end in locate_dated_names(name)]
+    return [program for before, program, after in cuts if _may_run(before, program, after)]
+
+
+def _cut_out(text: str, start: int, end: int) -> tuple[str, str, str]:
+    """Return the words before a name, the name, and the words after it."""
+    return text[max(start - _CONTEXT_CHARS, 0) : start], text[start:end], text[end : end + _CONTEXT_CHARS]
+
+
+def _may_run(before: str, name: str, after: str) -> bool:
+    return not (_is_former(before, name, after) or is_only_part(before, after) or is_add_on(before))
 
 
 def is_name_of_part(text: str) -> bool:
@@ -109,5 +137,7 @@ def _is_successor(name: str, target: str) -> bool:
     start, end = next(locate_releases(target), (-1, -1))
     if start != 0:
         return False
-    old, new = read_release_name(name)[0], read_release_name(target[:end])[0]
-    return any(field in old and field in new and old[field] != new[field] for field in RELEASE_FIELDS)
+    new = read_release_name(target[:end])[0]
+    return any(
+        field in old and field in new and old[field] != new[field] for old in read_release_name(name)[:1] for field in RELEASE_FIELDS
+    )

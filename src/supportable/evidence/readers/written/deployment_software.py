@@ -15,10 +15,11 @@ from supportable.evidence.names.written import OTHER, is_system_role, read_value
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_values import USES_KEY
 from supportable.facts.component_tables import products_in
-from supportable.facts.fact import Absence, Value
+from supportable.facts.fact import Absence, Source, Value
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.field_types import THIRD_PARTY
 from supportable.facts.fields import FIELDS
+from supportable.facts.programs import Presence, Program
 
 _NAME_LENGTH_MAX = 100
 _NUMBERED_NAME = re.compile(r"\.?[A-Za-z].* v?\d.*")
@@ -62,6 +63,22 @@ def list_programs_with_facts(programs: Sequence[KeyLine], lines: Sequence[KeyLin
         if is_setting or is_component or line.field == _STORE:
             fact_lines.append(line)
     return fact_lines
+
+
+def list_mentions_in_components(lines: Sequence[KeyLine]) -> list[Program]:
+    """Return the releases in a line of software of which rules read only the component: `Veeam Agent and MySQL 5.7`."""
+    component_lines = [line for line in lines if line.field == THIRD_PARTY and any(map(str.isdigit, line.text))]
+    if not component_lines:
+        return []
+    # Imported lazily for fast startup: most files name only known products.
+    from supportable.evidence.names.running_releases import list_mentioned_programs, list_running
+
+    mentions = []
+    for line in component_lines:
+        names = [*(release.name for release in list_running(line.text)), *list_mentioned_programs(line.text)]
+        source = Source(line.value.place.file, line.value.place.line)
+        mentions += [Program(name, source, Presence.MENTIONED) for name in names]
+    return mentions
 
 
 def rewrite_as_fact(line: KeyLine) -> KeyLine:

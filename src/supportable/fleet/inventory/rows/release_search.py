@@ -18,10 +18,18 @@ from typing import Any
 
 from supportable.evidence.names.applications import is_made_for_product, read_application, split_list
 from supportable.evidence.names.release_names import may_be_numbered, write_release_filter
-from supportable.evidence.names.running_releases import NamedRelease
+from supportable.evidence.names.running_releases import NamedRelease, list_mentioned_programs
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
-from supportable.fleet.inventory.cells import cell_type, is_among, is_text, join_columns, list_texts, text_column
+from supportable.fleet.inventory.cells import (
+    cell_type,
+    is_among,
+    is_text,
+    join_columns,
+    list_texts,
+    rows_by_text,
+    text_column,
+)
 from supportable.fleet.inventory.columns import header_roles
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.parquet_and_json import AS_TEXT
@@ -96,6 +104,8 @@ class ReleaseSearch:
         for mapped in self._software_columns:
             if mapped.main_field == OS_RELEASE and mapped.ignore_others and mapped.version_column:
                 self._take_lone_versions(mapped, table, keys)
+            if mapped.lists_programs and mapped.ignore_others and not (mapped.is_extra or mapped.is_installed):
+                self._take_ignored_names(mapped, table, keys)
         for name in cells.schema.names:
             if header_roles.is_known_header(name, "product version"):
                 self._doubt_versions(name, WORKLOAD_PRODUCT, cells.column(name), table, keys)
@@ -240,6 +250,12 @@ class ReleaseSearch:
                     is_certain = mention.is_alone and not version.isdigit()
                     self._programs.add([self._note_mention(mention._replace(is_alone=is_certain), name)], [key])
 
+    def _take_ignored_names(self, column: Column, table: Any, keys: Any) -> None:
+        """Mark the rows with a name that `others: ignored` passes over, but that mentions a program with dates: `Shop on Tomcat 8.5`."""
+        for text, rows in rows_by_text(list_texts(column, table), lambda text: bool(_list_mentions(column, text))):
+            mentions = [Program(name, INVENTORY, Presence.MENTIONED, column=column.name) for name in _list_mentions(column, text)]
+            self._programs.add_rows(mentions, table, keys, rows)
+
     def _doubt_versions(self, name: str, field: str, column: Any, table: Any, keys: Any) -> None:
         """Mark the rows in which no cell gives the `field` that a version belongs to: `15.0` under `DB Version`, but no application."""
         versions = pc.struct_field(pc.extract_regex(text_column(column), _VERSION), "version")
@@ -255,3 +271,9 @@ class ReleaseSearch:
             if not names_software:
                 self._tally.add_marks([program_mark(version, Presence.MENTIONED, column=name)], [key])
                 self._tally.nameless_versions.setdefault(name, "products" if field == WORKLOAD_PRODUCT else "hypervisors")
+
+
+def _list_mentions(column: Column, text: str) -> list[str]:
+    """Return the programs with dates that the names in a cell mention, unless the mapping explains the name."""
+    names = [name for name in column.split(text) if not column.has_own_meaning(name)]
+    return [program for name in names for program in list_mentioned_programs(name)]
