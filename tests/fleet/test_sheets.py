@@ -157,6 +157,14 @@ def test_names_keep_their_no_break_and_wide_spaces(run, tmp_path):
     assert all(owner in text and owner in cells for owner in owners)
 
 
+def test_a_check_that_prints_no_summary_names_each_file_that_it_wrote(run, tmp_path):
+    (tmp_path / "a.csv").write_text("Server,OS\nsrv1,CentOS 7\n")
+
+    text = run("check a.csv --report a.html --answers a.xlsx -o rows.csv").stdout
+
+    assert text.splitlines() == ["a.html: written", "rows.csv: written", "a.xlsx: written"]
+
+
 def test_an_encrypted_workbook_is_called_that(run, tmp_path):
     """It is a compound file with the stream `EncryptedPackage`. This one has only the signature and that name."""
     (tmp_path / "a.xlsx").write_bytes(bytes.fromhex("d0cf11e0a1b11ae1").ljust(1024, b"\0") + "EncryptedPackage".encode("utf-16-le"))

@@ -164,6 +164,8 @@ def _check(options: argparse.Namespace) -> int:
     else:
         checked = judging.check_fleet(question, options.output, shared.show_progress, cache, options.engine, options.answers)
     shared.save_or_print(judging.render(checked, options.format, width(), full, colour=coloured, plan=_spell_plan(options)), options.report)
+    if options.report:  # Otherwise standard output is the summary alone, which may be JSON.
+        _name_written_tables(options)
 
     result = checked.standing
     if options.fail_on and checked.answers is not None and result is not GateResult.NOTHING:
@@ -174,6 +176,13 @@ def _check(options: argparse.Namespace) -> int:
             if options.fail_on is Group.UNKNOWN:
                 result = GateResult.NOT_MET
     return MET if options.exit_zero else exit_code(result)
+
+
+def _name_written_tables(options: argparse.Namespace) -> None:
+    for table in filter(None, (options.output, options.answers)):
+        # The address of a database server may contain a password.
+        shown = "The table in PostgreSQL" if table.startswith(("postgresql://", "postgres://")) else table
+        print_report(f"{shown}: written\n")
 
 
 def _refuse_conflicting_options(options: argparse.Namespace) -> None:
