@@ -144,3 +144,10 @@ def test_a_fix_that_needs_the_newer_system_says_to_finish_its_upgrade_first(advi
     answer = advisor.check({"application": "SQL Server 2016 SP3", "cluster": "WSFC", "nodes": nodes}, **DATES).answer
 
     assert answer.findings[0].fix.startswith("First finish the upgrade to Windows Server 2019. Then move to SQL Server 2025")
+
+
+def test_a_second_route_names_the_application_once_if_the_new_system_needs_the_same_release(advisor):
+    facts = {"application": "PostgreSQL 12", "os": "Ubuntu 20.04"}
+    fix = advisor.check(facts, **DATES).answer.findings[0].fix
+
+    assert "Or move to PostgreSQL 17, then Ubuntu 24.04 (" in fix

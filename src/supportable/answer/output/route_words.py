@@ -152,9 +152,15 @@ def describe_second_route(move: RecommendedMove) -> str:
     further_work = dict.fromkeys(work for target in move.second_route for work in target.further_work)
     other_work = " ".join(work for work in further_work if work not in move.target.further_work)
     note = f"Note: {other_work}" if other_work else ""
-    instruction = _add_purchases(_describe_alternative(move.second_route, move.first), move.second_route)
+    named = [target for target in move.second_route if not any(_is_part_of(target, other) for other in move.second_route)]
+    instruction = _add_purchases(_describe_alternative(named, move.first), move.second_route)
     provisos = _list_provisos(move.second_route, move.first)
     return " ".join(filter(None, (f"Or {instruction}", lasts, *provisos, note)))
+
+
+def _is_part_of(target: Target, other: Target) -> bool:
+    """Whether the other target says all that this one does, as "PostgreSQL 17, then Ubuntu 24.04" does for "PostgreSQL 17"."""
+    return _target_key(target) < _target_key(other) and set(target.through) <= set(other.through)
 
 
 def _describe_alternative(targets: Sequence[Target], step: NextStep) -> str:
