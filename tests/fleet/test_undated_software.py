@@ -148,3 +148,20 @@ def test_stored_answers_give_notifications_the_resolved_problem():
 
     assert classify_change(before, after, (DAY, DAY)) == ("better", "Resolved: A 1 ended.")
     assert classify_change(before, after._replace(blind_spots=("A one",)), (DAY, DAY))[0] == "open"
+
+
+def test_the_details_name_each_program_whose_end_depends_on_its_package(run, tmp_path):
+    (tmp_path / "a.csv").write_text("Server,OS,Software\nweb,Ubuntu 22.04,nginx 1.18; PHP 8.1\ndb,Ubuntu 22.04,PostgreSQL 12; PHP 8.1\n")
+
+    details = run("check a.csv --full").stdout.partition("Possible ends of support")[2]
+
+    assert "1 system  `nginx 1.18` ended on 20 April 2021, unless it is Canonical's package." in details
+    assert "2 systems  `PHP 8.1` ended on 31 December 2025, unless it is Canonical's package." in details
+
+
+def test_the_details_do_not_ask_a_single_machine_for_its_cluster_software(run, tmp_path):
+    (tmp_path / "a.csv").write_text("Server,OS,Software\ndb,RHEL 9,PostgreSQL 16\n")
+
+    text = run("check a.csv --full").stdout
+
+    assert "No cluster is known" in text and "Which cluster software" not in text

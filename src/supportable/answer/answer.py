@@ -102,6 +102,8 @@ class Remarks(NamedTuple):
     """Sentences that say what to do about a caveat; they are the last of the notes."""
     possible_ends: tuple[str, ...] = ()
     """Those of the `remedies` that say when a release that was left open may end."""
+    doubted_ends: tuple[str, ...] = ()
+    """The ends of programs that may not apply, such as "`PHP 8.1` ended on 31 December 2025, unless it is Canonical's package"."""
     fault_warning: str = ""
     """The note on a lost quorum or a failed fence device, with which a system is never fine."""
     newer_releases: tuple[str, ...] = ()

@@ -15,6 +15,7 @@ from supportable.answer.answer import Answer
 from supportable.answer.groups import URGENT, Group
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, OPEN, SUPPORTED
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.fleet import answered
 from supportable.formatting.numbers import many
 from supportable.report.system_rows import ROWS_MAX, SystemRow
@@ -163,10 +164,14 @@ class _OpenPointCounts:
 
     def add(self, answer: Answer, group: DeploymentGroup) -> None:
         count = group.labels.total()
-        self.possible_ends.update(dict.fromkeys(answer.remarks.possible_ends, count))
+        self.possible_ends.update(dict.fromkeys((*answer.remarks.possible_ends, *answer.remarks.doubted_ends), count))
         self.not_covered.update(dict.fromkeys(answer.not_covered, count))
         if answer.status == OPEN and answer.questions:
-            self.questions[answer.questions[0].text] += count
+            question = answer.questions[0]
+            # The row of a single machine says that no cluster is known and only end dates were checked.
+            asks_machine_for_cluster = answer.remarks.machine_life_cycle and CLUSTER_SOFTWARE in question.fields
+            if not asks_machine_for_cluster:
+                self.questions[question.text] += count
         elif answer.status == SUPPORTED:
             self._assumed.update({assumption.text: count for assumption in answer.assumed})
             self._to_confirm.update(assumption.text for assumption in answer.assumed if assumption.ask)

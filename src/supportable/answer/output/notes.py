@@ -340,6 +340,11 @@ def describe_doubts(decision: Decision) -> tuple[str, ...]:
     return tuple(sentences)
 
 
+def describe_doubted_ends(decision: Decision) -> tuple[str, ...]:
+    """Return a sentence for each release that may have ended, depending on whether it runs or whose package it is."""
+    return tuple(printable(f"{_describe_doubt(record)}.") for record in decision.doubts if record.obstacle is UnclearReason.MENTIONED)
+
+
 def _describe_doubt(record: UnclearInput) -> str:
     file, line, _ = record.source
     place = f" ({file}:{line})" if line else ""

@@ -137,6 +137,7 @@ def _collect_remarks(decision: Decision, headline: Headline, frame: ReplyFrame) 
         caveats=notes.describe_caveats(decision),
         remedies=notes.describe_remedies(decision),
         possible_ends=notes.describe_possible_ends(decision),
+        doubted_ends=notes.describe_doubted_ends(decision),
         fault_warning=describe_faults(decision.caveats.faults) if decision.caveats.has_serious_fault else "",
         newer_releases=notes.describe_newer_releases(decision),
         side_notes=notes.note_apart_from_end(decision) if is_no_news else (),
