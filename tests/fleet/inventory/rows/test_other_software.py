@@ -44,6 +44,16 @@ def test_a_dated_program_counts_as_checked_although_its_column_ignores_others(co
 
 
 @pytest.mark.system("judges fleets")
+def test_what_a_mapping_calls_other_is_named_wherever_it_stands_in_a_list(command, tmp_path):
+    (tmp_path / "a.csv").write_text("Host,OS,App\na,Windows Server 2022,SQL Server 2022; Acme 7; Tomcat 7\n")
+    (tmp_path / "m.yaml").write_text(MAPPING + "names:\n  products:\n    Acme 7: other\n    Tomcat 7: other\n")
+
+    text = " ".join(command("fleet", "check", "a.csv", "--mapping", "m.yaml", *DATES, cwd=tmp_path).stdout.split())
+
+    assert "Fine: 1. Not checked, because the mapping says `other`: Acme 7, Tomcat 7." in text
+
+
+@pytest.mark.system("judges fleets")
 def test_a_row_quotes_the_application_that_is_not_known(check):
     text = check(MAPPING)
 

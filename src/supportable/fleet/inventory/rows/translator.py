@@ -9,7 +9,7 @@ assumes no default in their place (`fleet/rows/normal_form.py` lists their forms
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import Any, NamedTuple
 
 from supportable.answer.programs.main_program import is_appliance
@@ -66,6 +66,7 @@ class ColumnTranslator:
         self._codes = codes
         self._tally = tally
         self._read = lru_cache(_REMEMBERED_AT_MOST)(column.read_list)
+        self._list_accepted = lru_cache(_REMEMBERED_AT_MOST)(partial(_list_further_called_other, column))
 
     def translate(self, array: Any, place: Place) -> TranslatedColumn:
         _check_type(cell_type(array), self.column, place)
@@ -83,6 +84,9 @@ class ColumnTranslator:
             translated.cells[field] = self._encode(field, [meaning.get(field) for meaning in meanings]).take(positions)
         for text, rows in rows_by_text(encoded, lambda text: _says_more_than_facts(readings[text])):
             self._add_what_gave_no_fact(translated, text, readings[text], rows)
+        if self.column.lists_programs and self.column.translations:
+            for text, rows in rows_by_text(encoded, lambda text: bool(self._list_accepted(text))):
+                self._count_accepted(text, len(rows))
         return translated
 
     def translate_side_cell(self, cell: SideCell) -> TranslatedColumn:
@@ -91,6 +95,7 @@ class ColumnTranslator:
         names = self.column.list_beside(program_names, cell.main)
         programs = self._show_programs(names, cell.text, len(cell.rows))
         self._count_other_software(self._read(cell.text), len(cell.rows))
+        self._count_accepted(cell.text, len(cell.rows))
         roles = [(role, cell.rows) for role in self._list_roles(names)]
         return TranslatedColumn({}, doubts=[], roles=roles, programs=[(programs, cell.rows)])
 
@@ -140,6 +145,10 @@ class ColumnTranslator:
             return  # Under `others: ignored`, `Tomcat 8.5` reads as `other` too, but is checked by its dates.
         name = " ".join(reading.main.split())
         if _reads_as_other(reading.cell) and is_numbered_name(name) and not is_system_role(name):
+            self._tally.count_called_other(name, rows)
+
+    def _count_accepted(self, text: str, rows: int) -> None:
+        for name in self._list_accepted(text):
             self._tally.count_called_other(name, rows)
 
     def _show_programs(self, names: list[str], text: str, row_count: int) -> list[str]:
@@ -221,6 +230,13 @@ def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
 def _says_more_than_facts(reading: ListedCell) -> bool:
     cell = reading.cell
     return any((cell.whole is None, cell.assumption, reading.further, _reads_as_other(cell)))
+
+
+def _list_further_called_other(column: Column, text: str) -> list[str]:
+    """Return the names with a version that the mapping itself calls `other`, apart from the main one: `Acme 7` in `MySQL 8.4; Acme 7`."""
+    further = [" ".join(name.split()) for name in column.split(text)[1:]]
+    called_other = [name for name in further if column.has_own_meaning(name) and _reads_as_other(column.read(name))]
+    return [name for name in called_other if is_numbered_name(name) and not is_system_role(name)]
 
 
 def _reads_as_other(cell: CellValue) -> bool:
