@@ -173,7 +173,7 @@ ROUTES = (
         response="Recorded",
         status=201,
     ),
-    Route(f"POST {_CASE_PATH}/packets", cases.download_packet, cases.PACKET_INPUTS, needs="read", response=MEDIA["zip"]),
+    Route(f"POST {_CASE_PATH}/packets", cases.packet, cases.PACKET_INPUTS, needs="read", response=MEDIA["zip"]),
     Route(f"GET {_CASE_PATH}/export", cases.export, response=_BYTES),
-    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.download_attachment, response=_BYTES),
+    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached, response=_BYTES),
 )

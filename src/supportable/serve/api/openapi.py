@@ -125,6 +125,7 @@ def _notes() -> dict[str, dict[str, Any]]:
 def _operation(route: Route) -> dict[str, Any]:
     notes = _notes().get(route.handler.__name__, {})
     operation: dict[str, Any] = {
+        # Generated clients name their methods by this, so a handler keeps its name.
         "operationId": route.handler.__name__,
         "summary": route.handler.__doc__,
         "description": _describe_needs(route, notes),

@@ -269,7 +269,7 @@ def import_case(call: Call) -> str:
     return case
 
 
-def download_packet(call: Call) -> Response:
+def packet(call: Call) -> Response:
     """Create a hand-over packet for another party: a zip file without secrets or names. The download is logged."""
     case = load(call)
     to = call["to"] or case.component.party
@@ -302,7 +302,7 @@ def list_downloads(call: Call) -> Sequence[Row]:
     return call.database.rows(query, call.part("case"))
 
 
-def download_attachment(call: Call) -> Response:
+def attached(call: Call) -> Response:
     """Download an attachment by its digest."""
     name = next((name for name, digest in list_attachments(load(call)).items() if digest == call.part("digest")), None)
     if name is None:

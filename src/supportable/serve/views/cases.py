@@ -284,9 +284,9 @@ ROUTES = (
     ),
     Route(f"GET {_CASE_PATH}/letter", _letter_page, letters.INPUTS, show_again=_letter_page),
     Route(f"GET {_CASE_PATH}/hand-over", _hand_over_page),
-    Route(f"POST {_CASE_PATH}/hand-over", cases.download_packet, cases.PACKET_INPUTS, needs="read", show_again=_hand_over_page),
+    Route(f"POST {_CASE_PATH}/hand-over", cases.packet, cases.PACKET_INPUTS, needs="read", show_again=_hand_over_page),
     Route(f"POST {_CASE_PATH}/export", cases.export, needs="read"),
     Route(f"GET {_CASE_PATH}/ticket", _download_ticket, (_TICKET_SYSTEM, *_TICKET_DETAILS), show_again=_hand_over_page),
-    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.download_attachment),
+    Route(f"GET {_CASE_PATH}/files/{{digest}}", cases.attached),
     *(Route(f"GET {_CASE_PATH}/{kind}", partial(_report_page, kind=kind), (SAVE_FORMAT,)) for kind in ("conduct", "trials", "courses")),
 )
