@@ -1,5 +1,7 @@
 """Step 1: completes the facts of a deployment, and selects the vendors whose rules count."""
 
+from __future__ import annotations
+
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple
 

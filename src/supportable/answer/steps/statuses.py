@@ -12,6 +12,8 @@ A row gets its status from the rules about its product:
 system is not checked. With `--issuer suse`, SUSE is also `uninvolved`: it has no product there.
 """
 
+from __future__ import annotations
+
 from collections.abc import Sequence
 from functools import partial
 from typing import TYPE_CHECKING, NamedTuple

@@ -7,6 +7,8 @@ A reader reports what the evidence contains, never what that means for support. 
 In order, this file has: those records; `Evidence` and `Reader`; and `Format`, which describes a reader in the table of `formats.py`.
 """
 
+from __future__ import annotations
+
 import re
 from collections.abc import Callable, Iterable
 from typing import TYPE_CHECKING, NamedTuple
