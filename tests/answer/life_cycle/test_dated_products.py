@@ -448,7 +448,7 @@ def test_a_second_source_with_such_an_application_hides_no_end():
 
 @pytest.mark.parametrize("name", ["SQL Server 2012 Native Client", "Oracle 11g ODBC driver", "MySQL 5.7 connector", "PostgreSQL 11 client"])
 def test_a_client_that_is_the_only_application_is_not_its_server(check, name):
-    answer = check(f"os: {SERVER}\napplication: {name}\nnodes: [a]\n")
+    answer = check(f"os: {SERVER}\napplication: {name}\ncluster: none\n")
     assert answer.group == UNKNOWN and name in answer.headline
 
 
