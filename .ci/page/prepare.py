@@ -85,7 +85,8 @@ def compile_modules() -> None:
         keeps_source = str(file.parent) in stamped_folders()
         compiled = Path(importlib.util.cache_from_source(file)) if keeps_source else file.with_suffix(".pyc")
         compiled.parent.mkdir(exist_ok=True)
-        compiled.write_bytes(bytecode(file.read_bytes(), str(file)))
+        is_product = file.is_relative_to("/site/supportable")
+        compiled.write_bytes(bytecode(strip(file).encode() if is_product else file.read_bytes(), str(file)))
         if not keeps_source:
             file.unlink()
     # The zip is not compressed, because the archive around it compresses better.
@@ -98,15 +99,23 @@ def compile_modules() -> None:
 
 
 def strip_sources() -> None:
-    """Remove comments and docstrings from the product's other modules, which are compiled only if a visitor needs them."""
+    """Strip the product's other modules, which are compiled only if a visitor needs them."""
     for file in Path("/site/supportable").rglob("*.py"):
-        if str(file.parent) in stamped_folders():
-            continue
-        tree = ast.parse(file.read_bytes())
-        for node in ast.walk(tree):
-            if isinstance(node, ast.Module | ast.ClassDef | ast.FunctionDef):
-                node.body = [statement for statement in node.body if not is_docstring(statement)] or [ast.Pass()]
-        file.write_text(ast.unparse(tree), encoding="utf-8")
+        if str(file.parent) not in stamped_folders():
+            file.write_text(strip(file), encoding="utf-8")
+
+
+def strip(file: Path) -> str:
+    """Return a module of the product without its comments, its docstrings and the annotations of its functions."""
+    tree = ast.parse(file.read_bytes())
+    for node in ast.walk(tree):
+        if isinstance(node, ast.Module | ast.ClassDef | ast.FunctionDef):
+            node.body = [statement for statement in node.body if not is_docstring(statement)] or [ast.Pass()]
+        if isinstance(node, ast.FunctionDef):
+            node.returns = None
+        if isinstance(node, ast.arg):
+            node.annotation = None
+    return ast.unparse(tree)
 
 
 def is_docstring(statement: ast.stmt) -> bool:
