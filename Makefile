@@ -116,6 +116,8 @@ $(VENV)/.test: $(VENV)/.python pyproject.toml setup.py constraints.txt
 	@(PYTHONPATH=src $(BIN)/python -m supportable.cli.prebuild; $(BIN)/python -m compileall -q src tests/support) >/dev/null 2>&1 & \
 	  PIP_COMPILE=0 $(BIN)/python -m pip install --quiet --disable-pip-version-check --constraint constraints.txt --editable '.[test]'; \
 	  installed=$$?; wait; exit $$installed
+	@# oidc-provider-mock 0.4.8 fails with the latest Authlib; tests/support/openid_provider.py puts this folder first on its path.
+	@$(BIN)/python -m pip install --quiet --disable-pip-version-check --no-compile --no-deps --upgrade --target $(VENV)/oidc-provider Authlib==1.9.12
 	@touch $(VENV)/.core $(VENV)/.serve $@
 
 $(VENV)/.dev: $(VENV)/.test

@@ -1,6 +1,7 @@
 """OpenID providers on loopback: oidc-provider-mock as a real program, and a mock that issues faulty tokens on purpose."""
 
 import json
+import os
 import socket
 import subprocess
 import sys
@@ -15,6 +16,8 @@ from urllib.parse import parse_qsl
 from joserfc import jwt
 from joserfc.jwk import ECKey
 
+from fixed_day import extend_python_path
+from prerequisites import require
 from team_server import ACCESS, free_port
 
 
@@ -24,11 +27,13 @@ def config_for(issuer: str) -> str:
 
 @contextmanager
 def real_provider(*users: dict) -> Iterator[str]:
-    """Yield the issuer of a provider that knows these users, by their claims."""
+    """Yield the issuer of a provider that knows these users, by their claims. It needs an older Authlib than the product."""
+    older = Path(sys.prefix, "oidc-provider")
+    require(older.is_dir(), f"the provider's Authlib is not installed: pip install --no-deps --target {older} Authlib==1.9.12")
     port, claims = free_port(), [f"--user-claims={json.dumps(user)}" for user in users]
     command = [Path(sys.executable).with_name("oidc-provider-mock"), f"--port={port}", "--require-nonce=true", *claims]
     quiet = {"stdout": subprocess.DEVNULL, "stderr": subprocess.DEVNULL}
-    with subprocess.Popen(command, **quiet) as process:
+    with subprocess.Popen(command, env={**os.environ, "PYTHONPATH": extend_python_path(older)}, **quiet) as process:
         try:
             while True:
                 assert process.poll() is None, "the provider did not start"
