@@ -42,7 +42,7 @@ def incomplete(sweep):
 def test_problems_are_the_failures_that_nothing_lifts(incomplete):
     """Rules with the same text are shown once, so there may be fewer problems."""
     for facts, assessment, answer in incomplete:
-        failed = {failure.judged.clause.id for failure in assessment.failures if not failure.bought}
+        failed = {failure.outcome.clause.id for failure in assessment.failures if not failure.bought}
 
         assert {problem.clause for problem in answer.findings} <= failed, facts
         assert bool(answer.findings) == bool(failed), facts

@@ -280,7 +280,7 @@ def test_a_rhel_8_cluster_has_a_way_in_place_with_its_conditions():
     [step] = summary_of(upgrade("os: RHEL 8.10")).phases[0].steps
     assert all(words in step.how for words in ("7012677", "Confirm in", "Resilient Storage")) and not step.documented
     assert "only from 8.10" in summary_of(upgrade("os: RHEL 8.6")).phases[0].steps[0].how
-    assert not upgrade("os: RHEL 8.10\nstorage: GFS2").plan.ways
+    assert not upgrade("os: RHEL 8.10\nstorage: GFS2").plan.solutions
 
 
 def test_what_check_calls_due_is_planned_beyond_the_end_of_what_is_kept():
@@ -312,4 +312,4 @@ def test_too_many_members_do_not_keep_an_ended_application_on_a_new_system():
     planned = plan("workload: Exchange 2010 SP2 DAG\nos: Windows Server 2008 R2 SP1 Enterprise\nhypervisor: Zorbvisor\nnodes: 20\n")
 
     (remaining,) = planned.advice.meanwhile[-1].after.findings
-    assert not planned.plan.ways and "16" in remaining.text
+    assert not planned.plan.solutions and "16" in remaining.text

@@ -205,7 +205,7 @@ def test_no_input_causes_a_server_error(console):
                 route.method, console.origin + path, headers=seen, **{"params" if route.method == "GET" else "json": sent}
             )
             seen["if-match"] = reply.headers.get("etag", seen["if-match"])
-            assert reply.status_code < 500, (route.at, sent, console.log())
+            assert reply.status_code < 500, (route.endpoint, sent, console.log())
 
 
 @pytest.mark.parametrize(

@@ -44,7 +44,7 @@ def new_machines_in_place(run, plan):
     # A release on the way that the vendor's table omits is a reason, and the plan names it.
     if any(hazard.problem or check_knows_way for hazard in planned.advice.hazards):
         yield f"--in-place is not safe: {_route(planned)}"
-    if not planned.plan.ways and (check_knows_way or not planned.barriers):
+    if not planned.plan.solutions and (check_knows_way or not planned.barriers):
         yield "--in-place has no plan"
 
 
@@ -54,12 +54,12 @@ def unsafe_with_own_targets(run, plan):
         return
     for in_place in (False,) if all(step.in_place for step in run.steps) else (False, True):
         usual = plan(in_place=True) if in_place else run.planned
-        if usual.falls_short or not usual.plan.ways:
+        if usual.falls_short or not usual.plan.solutions:
             continue
         targets = {done.step.field: done.step.values[:1] for done in _major_steps(usual)}
         for want in (targets, *({field: values} for field, values in targets.items())):
             planned = plan(in_place=in_place, want=want)
-            if planned.falls_short or not planned.plan.ways:
+            if planned.falls_short or not planned.plan.solutions:
                 yield f"--want {want} is not safe: {_route(planned)}"
 
 

@@ -125,7 +125,7 @@ def _steps_of(planned):
                 has_procedure=done.procedure is not None or (migrates and done.step.field == OS_RELEASE),
                 pair=done.pair,
                 after=_state_of(done.after) if done.after else None,
-                ended={failure.judged.clause.id for failure in done.failures if failure.judged.clause.life_cycle},
+                ended={failure.outcome.clause.id for failure in done.failures if failure.outcome.clause.life_cycle},
             )
 
 

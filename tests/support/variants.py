@@ -215,7 +215,7 @@ def spell_out(deployment: Deployment) -> Values:
         return owner._replace(values=values)
 
     listings = {name: listing._replace(items=tuple(map(stated, listing.items))) for name, listing in deployment.listings.items()}
-    return values_from(stated(deployment)._replace(listings=listings, words=(), unsettled=()))
+    return values_from(stated(deployment)._replace(listings=listings, parsed_phrases=(), unclear_inputs=()))
 
 
 def text_of(values: Values) -> str:

@@ -47,7 +47,7 @@ def rank_needed(route):
 
 
 def spans_owners(route):
-    return route.path.endswith(("/fleets", "/case-imports")) or route.at == "POST /cases"
+    return route.path.endswith(("/fleets", "/case-imports")) or route.endpoint == "POST /cases"
 
 
 def path_of(route, parts=None):
@@ -163,16 +163,16 @@ def test_every_route_requires_authentication(team):
 @pytest.mark.parametrize("group", RANKS)
 def test_every_route_needs_its_role(team, group):
     """A route is refused exactly when the role is too low, or it spans owners and the person is limited. Old tokens follow the role."""
-    refused = {route.at for route in GUARDED if team.senders[group].send(route).status_code in (401, 403)}
+    refused = {route.endpoint for route in GUARDED if team.senders[group].send(route).status_code in (401, 403)}
 
     limited = group.startswith("contoso")
-    assert refused == {route.at for route in GUARDED if RANKS[group] < rank_needed(route) or (limited and spans_owners(route))}
+    assert refused == {route.endpoint for route in GUARDED if RANKS[group] < rank_needed(route) or (limited and spans_owners(route))}
 
 
 def test_another_owners_resources_appear_not_to_exist(team):
     """Every route that names another owner's deployment, case or system, or a fleet, answers as it does for an unknown name."""
     naming = [route for route in GUARDED if re.search("{(deployment|case|system|fleet|risk)}", route.path)]
-    pairs = {route.at: (team.limited.send(route, team.other), team.limited.send(route)) for route in naming}
+    pairs = {route.endpoint: (team.limited.send(route, team.other), team.limited.send(route)) for route in naming}
 
     assert [at for at, (other, unknown) in pairs.items() if (other.status_code, other.text) != (404, unknown.text)] == []
     assert call_tool(team.limited.api, "get_system", system=team.other["system"])["isError"]
