@@ -253,7 +253,9 @@ def test_nothing_heavy_is_imported_to_check_a_deployment_file(tmp_path):
 @pytest.mark.parametrize("output", ["08-status-with-agents.txt", "27-pvecm.txt", "30-wsrep-status.txt"])
 def test_the_output_of_a_command_is_read_without_slow_imports(output):
     """PyYAML and `dataclasses` would add a tenth to the time."""
-    program = "import sys; from supportable import read_evidence; assert read_evidence(sys.argv[1]).read; print(*sys.modules)"
+    # The decoder needs `logging`, which on Python 3.14 imports `dataclasses`. The product must not be a second reason for it.
+    program = "import logging, sys; sys.modules.pop('dataclasses', None); "
+    program += "from supportable import read_evidence; assert read_evidence(sys.argv[1]).read; print(*sys.modules)"
     command = [sys.executable, "-c", program, ROOT / "tests" / "inputs" / "command-outputs" / output]
     runs = [
         subprocess.run(command, capture_output=True, text=True, check=True, env=command_runs.environment(**REAL_CLOCK)) for _ in range(2)

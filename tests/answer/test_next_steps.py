@@ -89,7 +89,9 @@ def test_a_named_release_is_in_support_and_fits_or_the_fix_says_what_else_must_c
                 after = judged(apply_change(deployment, Change(target.release, dict(target.facts))), day).answer
                 others = {other.product for other in before.next_steps if other is not step}
                 ended = [other.product for other in after.next_steps if other.ended and other.product not in others]
-                unsaid = [problem.text for problem in after.findings if problem.clause not in known and problem.fix not in target.also]
+                unsaid = [
+                    problem.text for problem in after.findings if problem.clause not in known and problem.fix not in target.further_work
+                ]
                 if ended or unsaid or (target.until or "9") <= max(day, step.day or ""):
                     wrong.append((system["system"], target.release, ended, unsaid))
 

@@ -26,7 +26,10 @@ def forgotten_products(run, plan):
     """If `check` can move the system or the application alone, so does a plan that keeps the other."""
     moved = {done.step.field for done in _major_steps(run.planned)}
     alone = {
-        target.facts[0][0] for due in run.due for target in due.targets if target.is_covered and not (target.together_with or target.also)
+        target.facts[0][0]
+        for due in run.due
+        for target in due.targets
+        if target.is_covered and not (target.together_with or target.further_work)
     }
     for kept, other in ((WORKLOAD_RELEASE, OS_RELEASE), (OS_RELEASE, WORKLOAD_RELEASE)):
         if len(moved) == 2 and other in alone and {done.step.field for done in _major_steps(plan(keep=(kept,)))} != {other}:

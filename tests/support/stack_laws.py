@@ -90,7 +90,7 @@ def objections_of_change(run):
     """`--change` does not object to a way in place that `check` names. It may ask for the installed update."""
     for change in run.changes:
         objects = change.effect in ("worse", "refused") or change.permission in ("forbidden", "doubtful")
-        if objects and not change.target.also and "depends on the present service pack" not in change.headline:
+        if objects and not change.target.further_work and "depends on the present service pack" not in change.headline:
             yield f"--change {change.target.release}: {change.headline}"
 
 

@@ -49,7 +49,9 @@ class Wine:
         self._install(folder / "venv")
 
     def _install(self, environment: Path) -> None:
-        made = self.python("-m", "venv", "--without-pip", "--system-site-packages", windows_path(environment))
+        # Wine 8 lacks `CopyFile2`, and Python copies without it.
+        make_venv = "import _winapi; del _winapi.CopyFile2; import venv; venv.main()"
+        made = self.python("-c", make_venv, "--without-pip", "--system-site-packages", windows_path(environment))
         assert made.returncode == 0, made
         self._python, packages = environment / "Scripts" / "python.exe", environment / "Lib" / "site-packages"
         (packages / "supportable.pth").write_text(windows_path(SOURCE))

@@ -49,7 +49,7 @@ def test_no_supported_system_fails_a_single_rule(sweep):
             continue
         for clause, decision in decide_each_rule(words):
             runs += 1
-            if decision.findings or decision.status in ("not-supported", "limited"):
+            if decision.problems or decision.status in ("not-supported", "limited"):
                 failed.append(f"{words}: {clause}")
 
     sweep.report(f"single rules: {len(failed)} failures in {runs} runs")

@@ -15,6 +15,7 @@ from supportable.answer.output.full_text import full_lines
 from supportable.answer.output.problem_words import list_problems
 from supportable.answer.output.rule_text import painter
 from supportable.answer.parts import Rule
+from supportable.answer.problem import group_alike
 from supportable.answer.status import OPEN, RULES
 from supportable.authoring.commands.work_lists import load_systems
 from supportable.evidence.read import read_files
@@ -49,7 +50,7 @@ def sql_server(windows: str, *, as_of: str = DAY, **more: object) -> Advice:
 def test_typical_answers_are_short(typical):
     """At 100 columns the median is at most 16 lines, an answer with at most one problem takes 24, and a headline two."""
     assert median(short(answer).count("\n") for answer in typical) <= 16
-    assert [short(answer) for answer in typical if len(answer.problems) <= 1 and short(answer).count("\n") > 24] == []
+    assert [short(answer) for answer in typical if len(group_alike(answer.findings)) <= 1 and short(answer).count("\n") > 24] == []
     assert [answer.headline for answer in typical if len(wrap_lines(answer.headline, WIDTH, 0, 2)) > 2] == []
 
 

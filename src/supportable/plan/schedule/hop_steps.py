@@ -18,6 +18,8 @@ from supportable.verdict.deciding import FactRef
 
 
 class StepPrice(NamedTuple):
+    """The price of a step, which is paid once or for each node."""
+
     price: Price
     is_per_node: bool
 

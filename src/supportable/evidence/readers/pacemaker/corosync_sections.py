@@ -36,6 +36,8 @@ class Subsection(NamedTuple):
 
 
 class CorosyncConfig:
+    """The sections and values of a corosync.conf, each with its line."""
+
     def __init__(self) -> None:
         self.first_lines: dict[str, int] = {}
         """The line on which each top-level section opens."""
