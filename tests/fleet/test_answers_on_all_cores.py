@@ -25,7 +25,8 @@ pytest.importorskip("pyarrow")
 SCRIPT = """
 import signal, sys, time
 from pathlib import Path
-from supportable.cli import fleet, run
+from supportable.cli import run
+from supportable.cli.fleet import shared
 from supportable.fleet.engines import answer_processes, answers
 
 answer_processes.usable_cores, answer_processes.ROWS_PER_WORKER_MIN, answers.CHUNK_ROWS = lambda: 2, 1, 1
@@ -35,7 +36,7 @@ def wait(so_far):
         print("working", flush=True)
         time.sleep(60)
 
-fleet.show_progress = wait
+shared.show_progress = wait
 # As in a terminal, also where the tests are a background job, which ignores SIGINT.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 run()
