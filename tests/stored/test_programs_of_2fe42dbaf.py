@@ -2,6 +2,7 @@
 
 import gzip
 import json
+from contextlib import closing
 from pathlib import Path
 from zipfile import ZipFile
 
@@ -92,7 +93,8 @@ def case(command, tmp_path, monkeypatch):
 
 def test_the_case_has_its_program_and_matches_its_receipt(case):
     opened = json.loads(case("show", "wiki", "--format", "json"))["events"][0]["body"]
-    programs = stored_deployment(open_store("cases.sqlite"), opened["deployment"]["digest"]).programs
+    with closing(open_store("cases.sqlite")) as store:
+        programs = stored_deployment(store, opened["deployment"]["digest"]).programs
     assert [(program.name, program.presence) for program in programs] == [("MariaDB 10.4", "running")]
     assert "the verdict is unchanged" in " ".join(case("verify", "wiki", "--receipt", RECEIPT).split())
     assert case("export", "wiki") == Path("wiki.jsonl").read_text(encoding="utf-8")

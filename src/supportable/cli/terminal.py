@@ -48,8 +48,9 @@ def exit_code(result: GateResult) -> int:
 class Parser(argparse.ArgumentParser):
     """An argument parser that raises `UsageError` instead of exiting, and lists advanced options last."""
 
-    def __init__(self, **settings: Any) -> None:
-        super().__init__(**settings)
+    def __init__(self, formatter_class: type[argparse.HelpFormatter] = argparse.HelpFormatter, **settings: Any) -> None:
+        # Without a width, argparse would import `shutil` to ask for it. Its colours would not follow `--color`.
+        super().__init__(formatter_class=lambda prog: formatter_class(prog, width=width()), color=False, **settings)
         self._advanced = self.add_argument_group(ADVANCED)
 
     def add_argument(self, *names: Any, **settings: Any) -> argparse.Action:
@@ -57,10 +58,6 @@ class Parser(argparse.ArgumentParser):
         if is_advanced_option(self.prog, names[0]):
             return self._advanced.add_argument(*names, **settings)
         return super().add_argument(*names, **settings)
-
-    def _get_formatter(self) -> argparse.HelpFormatter:
-        # argparse would import `shutil` to ask for the width, for every argument that is added.
-        return self.formatter_class(self.prog, width=width())  # type: ignore[call-arg]
 
     _is_parsing_intermixed = False
 

@@ -58,7 +58,7 @@ def hostile_deployment(folder: Path) -> Path:
 
 @pytest.fixture(scope="module")
 def stored_case(tmp_path_factory):
-    """Return a case and its store, with hostile text in every free-text field, policy violations and trials."""
+    """Yield a case and its store, with hostile text in every free-text field, policy violations and trials."""
     folder = tmp_path_factory.mktemp("cases")
     store = casework.store_at(str(folder / "cases.sqlite"))
     file = hostile_deployment(folder)
@@ -78,7 +78,8 @@ def stored_case(tmp_path_factory):
         RecordTrials(environment, "appeared", "support-provider", AT, 2),
         RecordTrials(environment, "no-outcome", "customer", AT, 1, HOSTILE),
     )
-    return casework.record_entries(store, case, commands, AT, contents), store
+    yield casework.record_entries(store, case, commands, AT, contents), store
+    store.close()
 
 
 @pytest.fixture(scope="module")
