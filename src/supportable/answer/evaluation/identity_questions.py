@@ -24,7 +24,7 @@ class IdentityQuestion(NamedTuple):
 
 IDENTITY_QUESTIONS = (
     IdentityQuestion("nodes.os.release", "Which operating system do the nodes run?"),
-    IdentityQuestion("cluster.service", "Which cluster software moves the service between the nodes?"),
+    IdentityQuestion("cluster.service", "Which cluster software, if any, moves the service between nodes?"),
 )
 
 

@@ -232,7 +232,7 @@ fields:
     label: cluster service
     keys: [software, cluster software, cluster product, product, type, manager, cluster manager, solution, stack name, Clustersoftware,
       Clusterdienst, Dienst, Typ, technology]
-    question: Which cluster software moves the service between the nodes?
+    question: Which cluster software, if any, moves the service between nodes?
     collect:
       - {how: run `Get-Service | Export-Clixml services.xml` on a node, platform: windows}
       - check the cluster's configuration file
