@@ -83,7 +83,7 @@ def describe_no_release(report: Any) -> str | None:
 def describe_missing_releases(report: Any) -> Iterator[str]:
     """Yield a sentence if some, but not all, deployments have no release."""
     if 0 < report.without_release < report.deployments:
-        yield f"No release was found for {many(report.without_release)}."
+        yield f"No release of an operating system or application was found for {many(report.without_release)}."
 
 
 def _has_problems(answers: answered.FleetAnswers | None) -> bool:
