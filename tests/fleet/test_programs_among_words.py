@@ -20,6 +20,7 @@ LISTS = [
     "Elasticsearch 7.17.18 / Kibana 7.17.18",
     "Tomcat 8.5 and Acme",
     "Acme & Tomcat 8.5",
+    "Acme on MySQL 5.7",
     "Veeam Backup & Replication 10 / Acme",
     "Veeam Backup & Replication 10 and MySQL 8.4",
     "Veeam Backup & Replication 13 and MySQL 5.7",
@@ -32,16 +33,30 @@ MENTIONS = [
     "Tomcat 8.5 for the shop",
     "Tomcat 11 PHP 7.2",
     "Acme with .NET 6",
+    "Python 3.12/2.7",
+    ".NET 10, 6",
+    "PHP 8.4 (shop) and 7.4 (wiki)",
+    "PostgreSQL 17 and 11",
+    "PostgreSQL 17, 11",
+    "SQL Server 2022 (prod) and 2012 (archive)",
+    "MySQL 8.4/5.7",
+    "Acme upgraded from Tomcat 7 to 8.5",
+    "Acme on Tomcat 9",  # It ends within 90 days.
     "Veeam Backup & Replication 10 (nightly)",
 ]
 HARMLESS = [
     "Acme on Tomcat 11",
+    "Acme on Node.js 22",  # It ends in 115 days.
     "Acme (was Tomcat 8.5)",
     "Tomcat 8.5 (removed)",
+    "upgraded Tomcat 8.5 to 11",
     "Acme Plugin for Tomcat 8.5",
     "MongoDB 4.4 client",
     "Acme Backup & Restore 2",
     "Acme on Node 2",
+    "Python 3.12/3.13",
+    ".NET 10, 6 GB",
+    "PHP 8.4 and 7.4 (removed)",
 ]
 GROUPS = {
     **{(WINDOWS, text): "act-now" for text in LISTS},
@@ -53,7 +68,7 @@ GROUPS = {
 
 
 def test_a_column_that_ignores_other_names_hides_no_ended_program(command, tmp_path):
-    rows = [f"s{number},{system},{text}\n" for number, (system, text) in enumerate(GROUPS)]
+    rows = [f's{number},{system},"{text}"\n' for number, (system, text) in enumerate(GROUPS)]
     (tmp_path / "a.csv").write_text("Server,OS,Software\n" + "".join(rows))
     (tmp_path / "map.yaml").write_text(MAPPING)
 
@@ -71,3 +86,29 @@ def test_accepting_a_name_hides_no_ended_program(text, application):
     answer = Advisor().check(read_files({"a.yaml": file}), as_of=DAY).answer
 
     assert (answer.group.value == "fine") == (text in HARMLESS), answer.headline
+
+
+@pytest.mark.parametrize("options", ["", ", others: ignored", ", installed: true"])
+def test_a_mapping_gives_a_name_the_dates_of_a_common_program(command, tmp_path, options):
+    """Wherever the name stands in its list, and in place of any other reading."""
+    groups = {"Node 16": "act-now", "SQL Server 2022; node 16": "act-now", "Node 16; SQL Server 2022": "act-now", "Java 8": "fine"}
+    rows = [f"s{number},{WINDOWS},{text}\n" for number, text in enumerate(groups)]
+    (tmp_path / "a.csv").write_text("Server,OS,Software\n" + "".join(rows))
+    mapping = MAPPING.replace(", others: ignored", options)
+    (tmp_path / "map.yaml").write_text(mapping.replace('"Shop on Tomcat 8.5": other', "Node 16: Node.js 16, Java 8: Temurin 8"))
+
+    done = command("fleet", "check", "a.csv", "--mapping", "map.yaml", "--answers", "out.jsonl", "--as-of", DAY, cwd=tmp_path)
+
+    assert done.returncode == 10 and "not recognised" not in done.stdout, done.stderr
+    answers = {row["key"]: row["group"] for row in map(json.loads, (tmp_path / "out.jsonl").read_text().splitlines())}
+    assert {text: answers[f"s{number}"] for number, text in enumerate(groups)} == groups
+
+
+def test_the_summary_never_suggests_ignoring_the_list_of_software(command, tmp_path):
+    rows = f"a,{WINDOWS},Shop on MySQL 5.7,\nb,{WINDOWS},Exchange 2019,still has PostgreSQL 11\nc,{WINDOWS},Python 3.12/2.7,\n"
+    (tmp_path / "a.csv").write_text("Server,OS,Software,Notes\n" + rows)
+
+    text = " ".join(command("fleet", "check", "a.csv", "--as-of", DAY, cwd=tmp_path).stdout.split())
+
+    assert "`Notes: ignored`" in text and "Software: ignored" not in text
+    assert "Python 3.12/2.7" in text  # Two versions are no password.

@@ -64,6 +64,22 @@ PLACES = (
     *(Place("Notes", cell) for cell in ("runs {}; call Jim", "{} moved to rack 3", "moved from rack 3 with {}", "call Jim\n{}\nno reboot")),
     *(Place("Notes", cell) for cell in ("{} to be removed", "{} not yet removed", "must be migrated from {}", "never upgraded from {}")),
     *(Place("Notes", cell) for cell in ("was RHEL 6, now runs {}", "Tomcat was removed but {} stays", "reserved for {}")),
+    # The target of a move, without its product's name.
+    *(
+        Place("Notes", cell, releases=("SQL Server 2014", "Windows Server 2012"))
+        for cell in (
+            "upgraded {product} 2008 to {version}",
+            "migrated from {product} 2008 to {version} in May",
+            "{product} 2008 was replaced by {version}",
+            "was {product} 2008, now {version}",
+        )
+    ),
+    # A second version, likewise.
+    *(
+        Place(header, cell, releases=("SQL Server 2014", "SQL Server 2012"))
+        for header in ("Notes", "Role")
+        for cell in ("{product} 2022 (prod) and {version} (archive)", "{product} 2022, 2019, {version}", "{product} 2022 + {version}; Acme")
+    ),
     # Words for parts beside a server.
     *(
         Place(header, cell, releases=("SQL Server 2014", "SQL Server 2012", "MySQL 5.7"))
@@ -99,6 +115,7 @@ HARMLESS_PLACES = (
     *(Place("Notes", cell) for cell in ("migrated from {}", "{} was removed", "{} (uninstalled)", "removed {} in May", "formerly {}")),
     Place("Notes", "upgraded {} to 2022", releases=("SQL Server 2014", "Windows Server 2012")),
     Place("Notes", "{} for the shop", releases=("SQL Server 2022", "PostgreSQL 17")),
+    *(Place("Notes", cell, releases=("PostgreSQL 17",)) for cell in ("{}, 12 cores", "{}, 11/12/2025", "{} and 11 (removed)", "{},11")),
     Place("Role", "Veeam Explorer for {}", releases=("PostgreSQL 12.3.2.3617", "Oracle 12.1.0.2131")),
     Place("Application", "{} Native Client", releases=("SQL Server 2012",)),
     Place("Application", "Windows Server 2022"),

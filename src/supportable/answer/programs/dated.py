@@ -232,7 +232,7 @@ def describe_ended_package(end: EndOfSupport) -> str:
 
 
 def list_doubtful_programs(datings: Iterable[ProgramDates], stated: Deployment) -> Iterator[DoubtfulProgram]:
-    """Yield the programs whose names do not say which date counts, and the ended ones that are only mentioned."""
+    """Yield the programs whose names do not say which date counts, and the mentioned ones that have ended or end soon."""
     for records in _group_releases(datings):
         programs = [record.program for record in records]
         program, support = choose_surest(programs), records[0].support
@@ -251,8 +251,9 @@ def _describe_doubt(support: ProgramSupport) -> tuple[str, str]:
         return "may have ended", f"Which is it? Write its release as {' or '.join(f'`{choice}`' for choice in support.choices)}."
     if end is None:
         return "may have ended", f"Write the full version of {support.release}."
-    if support.standing is Standing.ENDED:
-        return f"is mentioned, and {_describe_ended(end)}", f"If {support.release} runs here, list it as software that runs."
+    if support.standing in (Standing.ENDED, Standing.SUPPORTED):
+        ending = _describe_ended(end) if support.standing is Standing.ENDED else f"ends on {day_in_words(end.day)}"
+        return f"is mentioned, and {ending}", f"If {support.release} runs here, give it an entry of its own in the list of software."
     if support.standing is Standing.WHOSE_BUILD:
         reason = f"{_describe_ended(end)} if it is {end.maintainer}'s"
         builds = [f"`{table_in_use().products[build.product].title}`" for build in (end, other_end) if build]

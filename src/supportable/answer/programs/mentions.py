@@ -94,10 +94,12 @@ def _make_doubt(mention: Program, state: str) -> UnclearInput:
     if mention.column:
         state = f"in `{mention.column}` {state}"
         checking = f"To have `{name}` checked, give its product and version a cell of their own."
-        remedy = f"{checking} Otherwise add `{key_text(mention.column)}: ignored` to the mapping's columns."
+        ignoring = f"If that column lists no running software, add `{key_text(mention.column)}: ignored` to the mapping's columns."
+        remedy = f"{checking} {ignoring}"
     elif source.file == USER_INPUT:
         remedy = f'If it runs here, write "It also runs {name}". Otherwise leave it out.'
     else:
         key = "software" if any(WORKLOAD_RELEASE in release for release in read_release_name(name)) else "nodes"
-        remedy = f"If `{name}` runs here, list it under `{key}` in the deployment file. If it is gone, write `(removed)` after it."
+        checking = f"If `{name}` runs here, give it an entry of its own under `{key}` in the deployment file."
+        remedy = f"{checking} If it is gone, write `(removed)` after it."
     return UnclearInput((WORKLOAD_PRODUCT,), state, source, typed=name, remedy=remedy, obstacle=UnclearReason.MENTIONED)

@@ -8,6 +8,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from supportable.answer.groups import is_soon
 from supportable.answer.programs.dates_in_use import table_in_use
 from supportable.answer.programs.judged import ProgramDates, SortedPrograms
 from supportable.evidence.names.applications import read_application
@@ -16,8 +17,8 @@ from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PAC
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.program_dates.own_dates import is_listed_product
-from supportable.program_dates.records import Origin, ProgramMatch
-from supportable.program_dates.support import Standing, find_distro_support, find_support, is_unshipped
+from supportable.program_dates.records import ENDS_WITH_OS, Origin, ProgramMatch
+from supportable.program_dates.support import ProgramSupport, Standing, find_distro_support, find_support, is_unshipped
 
 
 def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -> SortedPrograms:
@@ -34,7 +35,7 @@ def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -
         match = table_in_use().match(program.name, program.version) if as_of else None
         if match is not None and match.version and not match.product.has_rules:
             for dating in _look_up(program, match, stated, as_of):
-                _add_dating(dating, classified)
+                _add_dating(dating, classified, as_of)
         elif not is_mentioned:
             classified.undated.append(program)
     return classified
@@ -61,10 +62,10 @@ def _has_rules(program: Program) -> bool:
     return bool(facts) and not (match and match.product.is_appliance)
 
 
-def _add_dating(dating: ProgramDates, classified: SortedPrograms) -> None:
+def _add_dating(dating: ProgramDates, classified: SortedPrograms, as_of: str) -> None:
     presence, standing = dating.program.presence, dating.support.standing
     if presence is Presence.MENTIONED:
-        if standing in (Standing.ENDED, Standing.WHOSE_PACKAGE):
+        if standing in (Standing.ENDED, Standing.WHOSE_PACKAGE) or _ends_soon(dating.support, as_of):
             classified.doubtful.append(dating)
     elif standing in (Standing.SUPPORTED, Standing.ENDED):
         classified.dated.append(dating)
@@ -72,6 +73,13 @@ def _add_dating(dating: ProgramDates, classified: SortedPrograms) -> None:
         classified.undated.append(dating.program)
     else:
         classified.doubtful.append(dating)
+
+
+def _ends_soon(support: ProgramSupport, as_of: str) -> bool:
+    if support.standing is not Standing.SUPPORTED or support.end is None:
+        return False
+    # The operating system's own row shows the end of a package that lasts as long as it.
+    return support.end.day != ENDS_WITH_OS and is_soon(support.end.day, as_of)
 
 
 def _look_up(program: Program, match: ProgramMatch, stated: Deployment, as_of: str) -> Iterator[ProgramDates]:

@@ -4,10 +4,11 @@
 [('SQL Server 2016', True), ('MySQL 8.0', False)]
 
 Each release counts, unless the words directly beside it say that it is gone, or that it is only a part, such as a driver.
+A bare version after a release counts as one of the same product: the 11 of `PostgreSQL 17 and 11`, or of `upgraded PostgreSQL 9.6 to 11`.
 """
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
@@ -38,6 +39,18 @@ _FORMER_BEFORE = re.compile(
 _FORMER_AFTER = re.compile(rf"(?i) *[-:(]? *(?:(?:was|is|has been|now|already|wurde) )*(?:{_REMOVED}|replaced (?:by|with))\b")
 """After a name: ` was removed`, ` (uninstalled)`."""
 _MOVED_BEFORE, _TARGET_AFTER = re.compile(rf"(?i)\b{_MOVED} $"), re.compile(rf"(?i)(?P<verb> (?:was )?{_MOVED})? to (?P<target>.+)")
+_SUCCESSOR_AFTER = re.compile(
+    rf"(?i)[ ,;:(-]*(?:(?:was|is|has been) )?(?:(?:{_MOVED} )?to|replaced (?:by|with)|now|auf|jetzt|vers) (?P<version>\d.*)"
+)
+"""After a former release, the version that took its place: ` to 2014`, `, now 2014`."""
+_AND = r"(?:and|or|und|oder|et|ou) "
+_FURTHER_VERSION = re.compile(
+    rf"(?i)(?: ?\([^()]*\))? ?(?:, |[;/&+] ?|{_AND})"  # A comma needs its space: `9,6` is one version.
+    r"(?P<version>\d+(?:\.\d+)*(?: ?R2|[gci])?)"
+    rf"(?= ?(?:$|[,;/&+(]|\.(?: |$)|{_AND}))"  # With a word after it, it is a count: `12 cores`.
+)
+"""After a release that runs, another version of it: ` (prod) and 11`, `/2.7`."""
+_PIECES_AHEAD = 5
 _NOT_DONE = re.compile(
     r"(?i)\?|n't\b|\b(?:not|never|be|being|gets?|getting|will|if|once|until|when|next|soon|partly|partially|half|mostly|nicht|wird|pas)\b"
 )
@@ -69,32 +82,56 @@ class NamedRelease(NamedTuple):
 
 def list_running(text: str) -> Iterator[NamedRelease]:
     """Yield each release, except a former one and that of a client, a driver, a tool or an update."""
-    for piece in split_list(text):
+    for piece, following in pair_with_following(split_list(text)):
         for start, end in locate_releases(piece):
             before, name, after = _cut_out(piece, start, end)
-            if _ASSET_TAG.fullmatch(name) or not _may_run(before, name, after):
+            if _ASSET_TAG.fullmatch(name) or _is_part_or_add_on(before, after):
                 continue
             is_alone = is_only_release(piece, name)
             is_vague = _TOO_SHORT.match(name) or (_ANY_SERVER.match(name) and _NAME_BEFORE.search(before))
-            if is_alone or not is_vague:
+            if is_vague and not is_alone:
+                continue
+            if not _is_former(before, name, after):
                 yield NamedRelease(name, is_alone)
+            for other_name in _name_bare_versions(before, name, after, following, _find_leading_release):
+                yield NamedRelease(other_name, is_alone=False)
+
+
+def pair_with_following(pieces: Sequence[str]) -> Iterator[tuple[str, str]]:
+    """Yield each piece of a list with the next ones, if they may continue it with a bare version.
+
+    >>> list(pair_with_following([".NET 10", "6", "Acme"]))
+    [('.NET 10', ', 6, Acme'), ('6', ''), ('Acme', '')]
+    """
+    for number, piece in enumerate(pieces, start=1):
+        following = "".join(f", {later}" for later in pieces[number : number + _PIECES_AHEAD])
+        may_continue = _FURTHER_VERSION.match(following) or _SUCCESSOR_AFTER.match(following)
+        yield piece, following if may_continue else ""
 
 
 @partial(per_catalogue, maxsize=16384)
-def list_mentioned_programs(name: str) -> list[str]:
-    """Return the programs that have only end dates, in a name that is more than one of them.
+def list_mentioned_programs(name: str, following: str = "") -> list[str]:
+    """Return the programs that have only end dates, in a name that is more than one of them. `following` is the rest of its list.
 
     >>> [list_mentioned_programs(name) for name in ("Shop on Tomcat 8.5", "Shop (was Tomcat 8.5)", "Tomcat 8.5")]
     [['Tomcat 8.5'], [], []]
+    >>> list_mentioned_programs("upgraded Tomcat 7 to 8.5"), list_mentioned_programs("Tomcat 11", following=", 8.5")
+    (['Tomcat 8.5'], ['Tomcat 8.5'])
     """
     # Imported lazily for fast startup: most systems have no such name.
     from supportable.evidence.names.dated_names import locate_dated_names
     from supportable.program_dates.own_dates import known_table
 
-    if known_table().match(name):
-        return []
-    cuts = [_cut_out(name, start, end) for start, end in locate_dated_names(name)]
-    return [program for before, program, after in cuts if _may_run(before, program, after)]
+    is_alone = known_table().match(name) is not None
+    programs = []
+    for start, end in locate_dated_names(name):
+        before, program, after = _cut_out(name, start, end)
+        if _is_part_or_add_on(before, after):
+            continue
+        if not is_alone and not _is_former(before, program, after):
+            programs.append(program)
+        programs += _name_bare_versions(before, program, after, following, _find_leading_program)
+    return programs
 
 
 def _cut_out(text: str, start: int, end: int) -> tuple[str, str, str]:
@@ -102,8 +139,8 @@ def _cut_out(text: str, start: int, end: int) -> tuple[str, str, str]:
     return text[max(start - _CONTEXT_CHARS, 0) : start], text[start:end], text[end : end + _CONTEXT_CHARS]
 
 
-def _may_run(before: str, name: str, after: str) -> bool:
-    return not (_is_former(before, name, after) or is_only_part(before, after) or is_add_on(before))
+def _is_part_or_add_on(before: str, after: str) -> bool:
+    return is_only_part(before, after) or is_add_on(before)
 
 
 def is_name_of_part(text: str) -> bool:
@@ -131,13 +168,67 @@ def _is_successor(name: str, target: str) -> bool:
 
     >>> [_is_successor("SQL Server 2012", target) for target in ("2022", "PostgreSQL 17", "Windows Server 2022", "rack 3", "SP4")]
     [True, True, False, False, False]
+    >>> [_is_successor("Tomcat 8.5", target) for target in ("11", "Tomcat 11", "PHP 8.4", "rack 3")]
+    [True, True, False, False]
     """
     if target[:1].isdigit():
-        target = re.split(r"\d", name)[0] + target
-    start, end = next(locate_releases(target), (-1, -1))
-    if start != 0:
+        target = _drop_version(name) + target
+    old_releases = read_release_name(name)
+    if not old_releases:
+        program = _find_leading_program(target)
+        return program != name and _drop_version(program) == _drop_version(name)
+    release = _find_leading_release(target)
+    if not release:
         return False
-    new = read_release_name(target[:end])[0]
-    return any(
-        field in old and field in new and old[field] != new[field] for old in read_release_name(name)[:1] for field in RELEASE_FIELDS
-    )
+    old, new = old_releases[0], read_release_name(release)[0]
+    return any(field in old and field in new and old[field] != new[field] for field in RELEASE_FIELDS)
+
+
+def _name_bare_versions(before: str, name: str, after: str, following: str, find_name: Callable[[str], str]) -> list[str]:
+    """Return the full names of the versions after a release: its successor if it is gone, and otherwise those that run beside it.
+
+    `find_name` returns the known name with which a text begins.
+
+    >>> _name_bare_versions("upgraded ", "Db2 9.7", " to 10.5 in May", "", _find_leading_release)
+    ['Db2 10.5']
+    >>> _name_bare_versions("", "PostgreSQL 17", "", ", 11, 12 (removed)", _find_leading_release)
+    ['PostgreSQL 11']
+    """
+    product, rest = _drop_version(name), after + following
+    if _is_former(before, name, after):
+        successor = _SUCCESSOR_AFTER.match(rest)
+        successor_name = find_name(product + successor["version"]) if successor else ""
+        return [successor_name] if successor_name else []
+    names = []
+    while further := _FURTHER_VERSION.match(rest):
+        further_name, rest = find_name(product + further["version"]), rest[further.end() :]
+        if not further_name:
+            return []  # The numbers are something else, such as the date `11/12/2025`.
+        if not _is_former("", further_name, rest):
+            names.append(further_name)
+    return names
+
+
+def _drop_version(name: str) -> str:
+    """Return the start of a name, up to its version.
+
+    >>> _drop_version("Db2 10.5"), _drop_version("RHEL7")
+    ('Db2 ', 'RHEL')
+    """
+    version = re.search(r"(?<= )\d", name) or re.search(r"\d", name)
+    return name[: version.start()] if version else name
+
+
+def _find_leading_release(text: str) -> str:
+    """Return the name of the release with which a text begins, if a pack knows it."""
+    start, end = next(locate_releases(text), (0, 0))
+    return text[:end] if start == 0 else ""
+
+
+def _find_leading_program(text: str) -> str:
+    """Return the name and version with which a text begins, if they are those of a program that has only end dates."""
+    # Imported lazily for fast startup: most systems have no such name.
+    from supportable.evidence.names.dated_names import locate_dated_names
+
+    start, end = next(locate_dated_names(text), (0, 0))
+    return text[:end] if start == 0 else ""

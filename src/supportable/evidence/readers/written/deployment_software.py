@@ -23,6 +23,7 @@ from supportable.facts.programs import Presence, Program
 
 _NAME_LENGTH_MAX = 100
 _NUMBERED_NAME = re.compile(r"\.?[A-Za-z].* v?\d.*")
+_SEVERAL_NUMBERS = re.compile(r"\d[^\d.]+\d")
 _STORE = "cluster.configuration_store"
 _FALLBACK_FIELDS = (WORKLOAD_PRODUCT, THIRD_PARTY, USES_KEY)
 """The fields that a name of software gets if it is no value of another."""
@@ -78,6 +79,21 @@ def list_mentions_in_components(lines: Sequence[KeyLine]) -> list[Program]:
         names = [*(release.name for release in list_running(line.text)), *list_mentioned_programs(line.text)]
         source = Source(line.value.place.file, line.value.place.line)
         mentions += [Program(name, source, Presence.MENTIONED) for name in names]
+    return mentions
+
+
+def list_mentions_in_unknown(lines: Sequence[KeyLine]) -> list[Program]:
+    """Return the releases in the lines of unknown software. `PostgreSQL 17 and 11` is such a line, because it gives no one release."""
+    numbered_lines = [line for line in lines if _SEVERAL_NUMBERS.search(line.text)]
+    if not numbered_lines:
+        return []
+    # Imported lazily for fast startup: most names have one version.
+    from supportable.evidence.names.running_releases import list_running
+
+    mentions = []
+    for line in numbered_lines:
+        source = Source(line.value.place.file, line.value.place.line)
+        mentions += [Program(release.name, source, Presence.MENTIONED) for release in list_running(line.text)]
     return mentions
 
 

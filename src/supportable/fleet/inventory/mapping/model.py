@@ -64,6 +64,8 @@ class NamesTable(NamedTuple):
     name: str
     entries: Mapping[str, CellFacts]
     targets: tuple[str, ...] = ()
+    program_names: Mapping[str, str] = {}
+    """The entries that stand for a program with only end dates, and so set no field: `Node.js 24` for `node 24`."""
 
     @property
     def fields(self) -> tuple[str, ...]:
@@ -103,6 +105,8 @@ class Column(NamedTuple):
     """The one field that the column holds (or `nodes.name`), or all fields of its name table."""
     translations: Mapping[str, CellFacts] = {}
     """The mapping's own words, case-folded like those in `unknown` and `absent`."""
+    program_names: Mapping[str, str] = {}
+    """Likewise its words for programs that have only end dates, each with the program's usual name."""
     unknown: frozenset[str] = frozenset()
     absent: frozenset[str] = frozenset()
     item: int | None = None
@@ -203,7 +207,11 @@ class Column(NamedTuple):
         """Return the programs that a cell of applications lists, the main one first; otherwise the cell."""
         if not self.lists_programs or self.has_own_meaning(text):
             return [text]
-        return list_programs(text, self._read_name)
+        return [self.rename(name) for name in list_programs(self.rename(text), self._read_name)]
+
+    def rename(self, name: str) -> str:
+        """Return the usual name of a program, if the mapping gives one."""
+        return self.program_names.get(fold_name(name), name) if self.program_names else name
 
     def read_list(self, text: str) -> ListedCell:
         """Read a cell, and name its programs."""

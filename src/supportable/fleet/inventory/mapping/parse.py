@@ -13,16 +13,21 @@ invalid part is left out so that parsing can continue. A mapping with problems m
 
 from collections.abc import Mapping
 
+from supportable.evidence.names.applications import read_application
 from supportable.facts.fact import Absence, Value
+from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import fold_name
+from supportable.facts.programs import Program
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 from supportable.fleet.inventory.mapping.cell_values import CellFacts, read_cell
+from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.model import CLUSTER_SIGNS, Column, Completeness, InventoryMapping, NamesTable, listing_of
 from supportable.fleet.inventory.mapping.parse_columns import complete_columns, is_ignored, parse_columns
 from supportable.fleet.inventory.mapping.parse_fields import MAPPED_LISTINGS, TRUTHS, parse_allowed_fields, parse_field, parse_value
 from supportable.fleet.inventory.mapping.parse_layout import parse_csv, parse_dates, parse_join, parse_key, parse_members
 from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pairs_at, parse_labels, word_at, words_at
+from supportable.fleet.rows.normal_form import INVENTORY
 
 WITHOUT_KEY = ("alone", "above", "left-out")
 ROW_KINDS = ("deployment", "node")
@@ -85,24 +90,37 @@ def _parse_name_tables(tree: YamlMapping, built_in: Mapping[str, NamesTable], pr
         if not isinstance(node, YamlMapping):
             problems.add(f"the name table `{key.text}` must be a mapping", node.place, "write `NAME: {FIELD: VALUE}` for each name")
             continue
-        entries: dict[str, CellFacts] = {}
-        table = tables.get(key.text, NamesTable(key.text, {}))
-        for name, facts in node.pairs:
-            if fold_name(name.text) in entries:
-                problems.add(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
-            if isinstance(facts, YamlMapping):
-                entries[fold_name(name.text)] = _parse_meaning(facts, problems)
-            elif not isinstance(facts, YamlScalar) or (facts.text and not table.targets):
-                problems.add(f"the name `{name.text}` sets no fields", facts.place, "write `{FIELD: VALUE}`")
-            elif facts.text:
-                # An everyday product name. An empty entry is an unanswered question and stays unknown.
-                parsed = table.meaning(facts.text, whole=True)
-                if parsed is None:
-                    hint = "write the full name, or `{FIELD: VALUE}`"
-                    problems.add(f"`{facts.text}` was not recognised or is ambiguous", facts.place, hint)
-                entries[fold_name(name.text)] = parsed or {}
-        tables[key.text] = table._replace(entries={**table.entries, **entries})
+        tables[key.text] = _extend_name_table(tables.get(key.text, NamesTable(key.text, {})), node, problems)
     return tables
+
+
+def _extend_name_table(table: NamesTable, node: YamlMapping, problems: Problems) -> NamesTable:
+    """Add a mapping's entries to a table. An empty entry is an unanswered question, and stays unknown."""
+    entries: dict[str, CellFacts] = {}
+    program_names: dict[str, str] = {}
+    for name, meaning in node.pairs:
+        folded = fold_name(name.text)
+        if folded in entries or folded in program_names:
+            problems.add(f"the name `{name.text}` appears twice", name.place, "case and white space are ignored; keep one of them")
+        if isinstance(meaning, YamlMapping):
+            entries[folded] = _parse_meaning(meaning, problems)
+        elif not isinstance(meaning, YamlScalar) or (meaning.text and not table.targets):
+            problems.add(f"the name `{name.text}` sets no fields", meaning.place, "write `{FIELD: VALUE}`")
+        elif not meaning.text:
+            continue
+        elif table.targets[0] == WORKLOAD_PRODUCT and _has_only_dates(meaning.text):
+            program_names[folded] = meaning.text
+        elif (facts := table.meaning(meaning.text, whole=True)) is not None:
+            entries[folded] = facts
+        else:
+            hint = "write the full name with its release, or `{FIELD: VALUE}`"
+            problems.add(f"`{meaning.text}` was not recognised or is ambiguous", meaning.place, hint)
+    return table._replace(entries={**table.entries, **entries}, program_names=program_names)
+
+
+def _has_only_dates(name: str) -> bool:
+    """Whether a name is that of a release which the table of programs dates, and no pack knows."""
+    return not read_application(name) and has_dates(Program(name, INVENTORY))
 
 
 def _parse_meaning(facts: YamlMapping, problems: Problems) -> CellFacts:

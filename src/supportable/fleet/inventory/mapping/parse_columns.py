@@ -168,6 +168,7 @@ def _add_name_table(
     return column._replace(
         fields=fields,
         translations=entries,
+        program_names=tables[table].program_names,
         name_fields=targets,
         version_column=versions[0] if versions else None,
         minor_column=versions[1] if len(versions) > 1 else None,

@@ -27,7 +27,7 @@ def take_installed(
         version = versions[rows[0]].as_py() if versions is not None else None
         programs, cluster_software = [], []
         # Beside a column of versions, a cell is one name, whatever commas it has.
-        for name in filter(None, column.split(text) if versions is None else [text]):
+        for name in filter(None, column.split(text) if versions is None else [column.rename(text)]):
             facts = column.read(name).whole
             if facts and WORKLOAD_PRODUCT not in facts:  # Such as `Pacemaker`, which is read later like any other cell.
                 cluster_software.append(name)

@@ -18,7 +18,7 @@ from typing import Any
 
 from supportable.evidence.names.applications import is_made_for_product, read_application, split_list
 from supportable.evidence.names.release_names import may_be_numbered, write_release_filter
-from supportable.evidence.names.running_releases import NamedRelease, list_mentioned_programs
+from supportable.evidence.names.running_releases import NamedRelease, list_mentioned_programs, pair_with_following
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import (
@@ -184,9 +184,16 @@ class ReleaseSearch:
 
     def _note_mention(self, mention: NamedRelease, name: str) -> Program:
         """Return the program for a release in the column `name`, and note that column for the report."""
-        self._tally.first_mention_by_column.setdefault(name, mention.name)
+        # The report says how to ignore that column, which would hide all programs in a list of software.
+        if not self._lists_software(name):
+            self._tally.first_mention_by_column.setdefault(name, mention.name)
         self.has_found_plain_release |= mention.is_alone
         return Program(mention.name, INVENTORY, Presence.RUNNING if mention.is_alone else Presence.MENTIONED, column=name)
+
+    def _lists_software(self, name: str) -> bool:
+        """Whether the mapping reads a column as the applications that run, and as nothing else."""
+        lists = [column for column in self._software_columns if column.lists_programs and not column.is_extra]
+        return any(resolve_column(column.name, [name]) == name for column in lists)
 
     def _search_cell(self, name: str, text: str) -> list[NamedRelease]:
         """Return the releases in a cell of the column `name`, without those that the mapping already reads from it or explains."""
@@ -275,5 +282,7 @@ class ReleaseSearch:
 
 def _list_mentions(column: Column, text: str) -> list[str]:
     """Return the programs with dates that the names in a cell mention, unless the mapping explains the name."""
-    names = [name for name in column.split(text) if not column.has_own_meaning(name)]
-    return [program for name in names for program in list_mentioned_programs(name)]
+    if column.has_own_meaning(text):
+        return []
+    names = [column.rename(name) for name in split_list(column.rename(text)) if not column.has_own_meaning(name)]
+    return [program for name, following in pair_with_following(names) for program in list_mentioned_programs(name, following)]
