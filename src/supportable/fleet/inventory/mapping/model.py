@@ -105,8 +105,6 @@ class Column(NamedTuple):
     """The one field that the column holds (or `nodes.name`), or all fields of its name table."""
     translations: Mapping[str, CellFacts] = {}
     """The mapping's own words, case-folded like those in `unknown` and `absent`."""
-    program_names: Mapping[str, str] = {}
-    """Likewise its words for programs that have only end dates, each with the program's usual name."""
     unknown: frozenset[str] = frozenset()
     absent: frozenset[str] = frozenset()
     item: int | None = None
@@ -138,6 +136,8 @@ class Column(NamedTuple):
     """Whether it is a scanner's list of installed software, in which a program without dates changes nothing."""
     is_mixed: bool = False
     """Whether some cells name an operating system and others an application. A mapping then has a `Column` for each kind."""
+    program_names: Mapping[str, str] = {}
+    """The mapping's own words for programs that have only end dates, case-folded, each with the program's usual name."""
 
     @property
     def identity(self) -> tuple[str, tuple[str, ...]]:
