@@ -56,7 +56,7 @@ clauses:
         - {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs}, nodes: [{}]}
         - {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs, rolling_upgrade: workload}, nodes: [{workload_release: 5.5}, {}]}
       fails:
-        - {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs, rolling_upgrade: operating-system}, nodes: [{workload_release: 5.5}, {workload_release: sap-hana-2.0}]}
+        - {workload: {product: sql-server, topology: failover-cluster-instance}, cluster: {service: mscs, rolling_upgrade: operating-system}, nodes: [{workload_release: sql-server-2019}, {workload_release: sql-server-2022}]}
       unknown:
         - {workload: {}, cluster: {}, nodes: [{}]}
         - {workload: {product: sql-server}, cluster: {service: mscs}, nodes: [{}]}
