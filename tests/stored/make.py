@@ -5,11 +5,13 @@ Set SUPPORTABLE_CACHE to an empty folder, and SUPPORTABLE_CONFIG and SUPPORTABLE
 """
 
 import gzip
+import io
 import json
 import os
 import shutil
 import subprocess
 import sys
+import tarfile
 import tempfile
 import time
 import zipfile
@@ -31,6 +33,7 @@ init SQL Server 2014 -o init.yaml
 ask RHEL 9 Pacemaker cluster on VMware without fencing --keep asked.yaml --as-of 2026-12-18
 fleet init examples/fleet/inventory.csv -o proposed.yaml
 fleet normalise examples/fleet/inventory.csv --mapping proposed.yaml -o proposed.parquet
+fleet normalise programs.csv --mapping programs-mapping.yaml -o programs.parquet
 policy publish ./arrays packs/proxmox-ve-lifecycle -o feed --key publisher.pem --new-key
 case export mail-2 --store cases.sqlite -o mail-2.jsonl
 case show mail-1 --store cases.sqlite --format json
@@ -42,7 +45,35 @@ DEPLOYMENTS = (
     "examples/exchange/dag.yaml",
     "asked.yaml",
     "init.yaml",
+    "programs.yaml",
 )
+PROGRAMS = {
+    "programs.yaml": """
+deployment: programs
+os: Windows Server 2022
+cluster: Windows Failover Clustering
+application: SQL Server 2022
+nodes: [{name: db1}, {name: db2}]
+programs:
+  - Tomcat 8.5
+  - {name: MySQL, version: 5.7.44, presence: installed, node: db1}
+  - {name: PostgreSQL 11, presence: mentioned}
+""",
+    "programs.csv": """
+Server,OS,Software,Notes
+shop,Windows Server 2022,SQL Server 2022; PostgreSQL 12; Tomcat 8.5; .NET 6,
+wiki,Windows Server 2022,Node 16,
+mail,Windows Server 2022,Acme 3,still has MySQL 5.7
+""",
+    "programs-mapping.yaml": """
+mapping: programs
+rows: node
+key: Server
+columns: {Server: nodes.name, OS: {names: operating-systems}, Software: {names: products}}
+names: {products: {Node 16: Node.js 16, Acme 3: other}}
+""",
+}
+"""Programs that run, are installed and are mentioned. All have ended long ago, so that new dates change no result."""
 DAYS = {"as_of": "2026-12-18", "known": "2026-12-18"}
 PACKS = ("oracle-virtualisation", "proxmox-ve-lifecycle", "sios-lifekeeper")
 """Packs as a user may have copied them."""
@@ -92,6 +123,34 @@ def write_packed(name, value):
     (HERE / name).write_bytes(gzip.compress(json.dumps(value, indent=0, sort_keys=True).encode(), mtime=0))
 
 
+def remove_mock_root(bundle_path, root):
+    """Take the temporary folder of a mock node out of the commands that its bundle's manifest lists."""
+    with tarfile.open(bundle_path) as archive:
+        members = [(member, archive.extractfile(member).read() if member.isfile() else b"") for member in archive]
+    with tarfile.open(bundle_path, "w:gz") as archive:
+        for member, data in members:
+            if member.name.endswith("MANIFEST.json"):
+                data = data.replace(bytes(root), b"")
+                member.size = len(data)
+            archive.addfile(member, io.BytesIO(data))
+    return bundle_path
+
+
+def save_edited_programs(console):
+    """Save the row `shop`, in which somebody then removes a program and makes another the main one. Return its path."""
+    files = {"export": ("programs.csv", PROGRAMS["programs.csv"].lstrip())}
+    console.api.post("/fleets", files=files).raise_for_status()
+    console.ready("/systems.csv")
+    (row,) = [system for system in console.api.get("/systems").json()["items"] if system["name"] == "shop"]
+    path = f"/deployments/{console.api.post(f'/systems/{row["id"]}/deployment').raise_for_status().json()['id']}"
+    for name, action in ((".NET 6", "remove"), ("PostgreSQL 12", "make-main")):
+        saved = console.api.get(path).json()
+        names = [program if isinstance(program, str) else program["name"] for program in saved["facts"]["programs"]]
+        form = {"program": name, "number": names.index(name) + 1, "reading": saved["reading"], "action": action}
+        console.pages.post(f"{path}/programs", data=form).raise_for_status()
+    return path
+
+
 HERE.mkdir(exist_ok=True)
 rules = {clause.id: clause for pack in load_packs() for clause in with_all_topics(pack).clauses}
 write_packed("digests.json.gz", {name: clause.digest for name, clause in rules.items()})
@@ -105,7 +164,7 @@ for name in ("catalogue", "fleet", "file-server", "exchange", "powerha"):
 for name in PACKS:
     shutil.copytree(CHECKOUT / "src/supportable/packs" / name, folder / "packs" / name)
 shutil.copy(CHECKOUT / "src/supportable/plan/cost_model.yaml", folder / "prices.yaml")
-for name, text in (released.FILES | SETTINGS).items():
+for name, text in (released.FILES | SETTINGS | PROGRAMS).items():
     (folder / name).write_text(text.lstrip())
 (folder / "lines").write_text(json.dumps(lines + [line.split() for line in MORE.strip().splitlines()]))
 environment = {**os.environ, "SUPPORTABLE_PERSON": "support"}
@@ -124,7 +183,10 @@ first, second = mock_cluster("sap-hana", machines)
 collector = CHECKOUT / "src/supportable/evidence/collectors/windows.ps1"
 subprocess.run(["pwsh", "-NoProfile", "-File", CHECKOUT / "tests/evidence/collectors/mocks.ps1", collector, machines], check=True)
 bundles = {
-    "bundles/linux": [first.collect().place, collect_by_script(second, "dash").place],
+    "bundles/linux": [
+        remove_mock_root(first.collect().place, first.root),
+        remove_mock_root(collect_by_script(second, "dash").place, second.root),
+    ],
     "bundles/windows": sorted(machines.glob("group-on-vsphere/*.zip")),
 }
 for name, places in bundles.items():
@@ -157,6 +219,7 @@ with Console(folder / "data") as console:
     console.api.post("/deployments", json={"name": "asked", "words": "SQL Server 2019 FCI on Windows Server 2016"}).raise_for_status()
     console.api.post("/cases", json={"deployment": "files", "issue": "The share hangs"}).raise_for_status()
     console.api.post("/fleets", files={"export": ("inventory.csv", INVENTORY)}).raise_for_status()
+    edited = save_edited_programs(console)
     node = {"authorization": f"Bearer {token_of(console.pages, 'send', deployment='reported', owner='Contoso')}"}
     for name in ("r1", "r2"):
         console.anybody.post("/api/v1/reports", content=bundle(name, ("r1", "r2"), fencing=False), headers=node).raise_for_status()
@@ -166,7 +229,7 @@ with Console(folder / "data") as console:
         risk = {"problem": problem, "reason": "replaced in June", "ticket": "CHG-1", "until": "2027-06-30"}
         console.api.post("/risks", json=risk).raise_for_status()
     paths = [*(f"/deployments/{name}/readings" for name in ("files", "waived", "asked")), "/fleets", "/fleets/inventory"]
-    paths += ["/deployments/reported/readings", "/deployments/reported/nodes", "/risks"]
+    paths += ["/deployments/reported/readings", "/deployments/reported/nodes", "/risks", f"{edited}/readings"]
     replies = {path: console.api.get(path).raise_for_status().json() for path in paths}
 (HERE / "console-replies.json").write_text(json.dumps(replies, indent=1) + "\n")
 subprocess.run([sys.executable, "-m", "supportable", "serve", "backup", "console.zip", "--data", "data"], cwd=folder, check=True)

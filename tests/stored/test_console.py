@@ -42,6 +42,7 @@ def stored(path):
         ("32a89f70", 4, (4, 1, 1)),
         ("65e2464f", 4, (4, 1, 1)),
         ("994306c1", 4, (4, 1, 1)),
+        ("629623ae9", 4, (5, 2, 1)),
     ],
 )
 def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts):
@@ -69,6 +70,7 @@ def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts
         ("32a89f70", 9),
         ("65e2464f", 9),
         ("994306c1", 9),
+        ("629623ae9", 12),
     ],
 )
 def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_path, commit, count):
@@ -99,6 +101,21 @@ def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_pa
         assert [system.day for system in list_systems(database, Selection())] == ["2027-01-13"] * count
         found = {change.name: change.kind for change in changes.list_changes(database, Selection(), limit=99) if change.cause == "day"}
     assert found["asked"] == found["sql-a"] == "worse" and "files" not in found
+
+
+@pytest.mark.system("starts a console")
+def test_edits_of_a_rows_programs_outlast_the_next_step(tmp_path):
+    """A step reads the export again. Somebody had removed .NET 6 from the row, and made PostgreSQL its main application."""
+    folder = Folder(tmp_path / "data")
+    restore_backup(HERE / "629623ae9" / "console.zip", folder)
+
+    with Console(folder.path, before=REUSE_WORKERS) as console:
+        console.ready("/systems.csv")
+        step = {"field": "nodes.virtual", "value": "no"}
+        facts = console.api.post("/deployments/shop/readings", json=step).raise_for_status().json()["facts"]
+
+    assert facts["workload"]["release"] == "postgresql-12"
+    assert sorted(program["name"] for program in facts["programs"]) == ["SQL Server 2022", "Tomcat 8.5"]
 
 
 def test_changing_a_pack_changes_the_policy_digest(tmp_path):

@@ -18,7 +18,7 @@ from supportable.policy.folders.updates import is_signed, updated_packs
 
 COMMITS = (
     *("6a6ff35", "38bc4d2b", "a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25"),
-    *("6d637e06", "75946d48", "32a89f70", "65e2464f", "994306c1"),
+    *("6d637e06", "75946d48", "32a89f70", "65e2464f", "994306c1", "629623ae9"),
 )
 EARLIER = pytest.mark.system("`make test` runs only the last release")
 RELEASES = [*(pytest.param(commit, marks=EARLIER) for commit in COMMITS[:-1]), COMMITS[-1]]
@@ -27,6 +27,7 @@ SINCE_38BC4D2B = pytest.mark.parametrize("made", RELEASES[COMMITS.index("38bc4d2
 SINCE_A02F2CF6 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("a02f2cf6") :], indirect=True)
 """For what earlier commits did not record."""
 SINCE_32A89F70 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("32a89f70") :], indirect=True)
+SINCE_629623AE9 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("629623ae9") :], indirect=True)
 FACTS_BESIDE = {
     ("cluster.rolling_upgrade", "operating-system-and-workload"): {
         "nodes": [
@@ -216,6 +217,27 @@ def test_a_normalised_inventory_is_judged_like_its_source(run, tmp_path):
     stored, fresh = ((tmp_path / name).read_text("utf-8").splitlines() for name in ("stored.jsonl", "fresh.jsonl"))
 
     assert len(stored) == 5 and stored == fresh
+
+
+@SINCE_629623AE9
+@without_verdicts()
+def test_a_deployment_file_keeps_its_programs(run):
+    rows = json.loads(run("check", "programs.yaml", *DAYS, "--format", "json"))["answer"]["stack"]
+
+    programs = {row["product"]: row["program"] for row in rows if row.get("program")}
+    assert programs == {"Apache Tomcat 8.5": "running", "MySQL 5.7": "installed", "PostgreSQL 11": "mentioned"}
+
+
+@SINCE_629623AE9
+@pytest.mark.system("judges two fleets")
+def test_a_normalised_inventory_keeps_its_programs(run, tmp_path):
+    """One of them has its name from the mapping, and one is only mentioned in a note."""
+    run("fleet", "check", "programs.parquet", "--answers", "stored.jsonl", *DAYS)
+    run("fleet", "check", "programs.csv", "--mapping", "programs-mapping.yaml", "--answers", "fresh.jsonl", *DAYS)
+    stored, fresh = ((tmp_path / name).read_text("utf-8").splitlines() for name in ("stored.jsonl", "fresh.jsonl"))
+
+    assert stored == fresh
+    assert {row["key"]: row["group"] for row in map(json.loads, stored)} == {"shop": "act-now", "wiki": "act-now", "mail": "unknown"}
 
 
 @pytest.mark.parametrize("name", ["mail-1", "mail-2"])
