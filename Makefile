@@ -59,8 +59,7 @@ test-lowest: $(VENV)/.python
 	@$(PYTHON) .ci/lowest.py > $(VENV)/lowest/constraints.txt
 	@$(VENV)/lowest/bin/python -m pip install --quiet --disable-pip-version-check --constraint $(VENV)/lowest/constraints.txt --editable '.[dev]'
 	@$(VENV)/lowest/bin/python -m supportable.cli.prebuild
-	@# PySpark 4.0 leaves sockets to the garbage collector.
-	@$(VENV)/lowest/bin/python -m pytest -n 2 -W "ignore:unclosed <socket:ResourceWarning" \
+	@$(VENV)/lowest/bin/python -m pytest -n 2 \
 	  tests/fleet tests/plan tests/timeline tests/verdict tests/report tests/test_advisor.py tests/serve/test_api.py tests/serve/test_refusals.py
 
 check: style prebuilt analysis

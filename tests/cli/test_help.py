@@ -30,6 +30,13 @@ def test_help_lists_each_command_once(command, name):
     assert sorted(listed) == sorted(subcommands_of(*group) if group else top_commands())
 
 
+def test_help_names_the_article_with_a_command_that_shows_it(command):
+    words = " ".join(command("--help").stdout.split())
+    (suggested,) = re.findall(r"KB 810986[^`]*`supportable ([^`]+)`", words)
+
+    assert "https://support.microsoft.com/kb/810986" in command(*suggested.split()).stdout
+
+
 def test_help_begins_with_the_work_on_one_cluster(command):
     """Collecting, checking and planning come in this order, and rarely needed commands come last."""
     common, advanced = command("--help").stdout.split("\nAdvanced:\n")

@@ -106,7 +106,10 @@ def with_default_subcommand(argv: Sequence[str]) -> list[str]:
     return ["serve", "start", *rest]
 
 
-ABOUT = "Checks a cluster against its vendors' support policies: is it supported, what is wrong, and how to fix it."
+ABOUT = (
+    "Checks a cluster against its vendors' support policies: is it supported, what is wrong, and how to fix it."
+    " One of them is Microsoft's KB 810986, on Exchange with third-party cluster software: `supportable explain KB810986` shows it."
+)
 
 
 _GROUPS = {
