@@ -130,3 +130,19 @@ def test_the_console_has_the_rows_however_it_learns_of_a_program(sweep, tmp_path
                 if row["layer"] == "application" and not listed.issuperset(names.values()):
                     faults.append(f"{pair}: the filter for {row['product']} finds only {listed}")
     assert not faults, "\n".join(faults)
+
+
+@pytest.mark.parametrize("cluster_software", ["WSFC", ""])
+def test_a_program_that_lasts_changes_nothing_in_a_fleets_plan(command, tmp_path, cluster_software):
+    """The healthy system still needs no change, and is asked nothing more."""
+
+    def plan(software):
+        rows = "".join(f"a,{node},Windows Server 2022,{software},{cluster_software}\n" for node in ("a1", "a2"))
+        (tmp_path / "a.csv").write_text("Cluster,Server,OS,Software,Cluster software\n" + rows)
+        report = json.loads(command("fleet", "plan", "a.csv", "--as-of", DAY, "--format", "json", cwd=tmp_path).stdout)
+        return {key: report[key] for key in ("nothing_to_change", "schedule", "questions", "find_out_first")}
+
+    alone = plan("SQL Server 2022")
+
+    assert alone["nothing_to_change"] == 1
+    assert plan("SQL Server 2022; Tomcat 11") == plan("SQL Server 2022; PostgreSQL 18") == alone

@@ -20,13 +20,17 @@ def leave_application_open(deployment: Deployment) -> Deployment:
     """Return the facts by which packs may be skipped. The application is left out if other programs will be judged in its place."""
     is_mentioning = any(program.presence is Presence.MENTIONED for program in deployment.programs)
     has_unread_words = bool(deployment.unread_clauses) or any(phrase.is_unread for phrase in deployment.parsed_phrases)
-    has_other_machine = any(FIELDS[field].runs_on and value is not ABSENT for field, value in deployment.values.items())
-    if is_mentioning or has_unread_words or has_other_machine:
+    if is_mentioning or has_unread_words or has_other_machine(deployment):
         # A mention, unread words or another machine may have any product, also an operating system.
         return Deployment(deployment.name)
     if not deployment.programs:
         return deployment
     return deployment.without((WORKLOAD_PRODUCT, TOPOLOGY, *OWN_FIELDS))
+
+
+def has_other_machine(deployment: Deployment) -> bool:
+    """Return whether a fact names a release on a machine that is no node, such as the system of a witness."""
+    return any(FIELDS[field].runs_on and value is not ABSENT for field, value in deployment.values.items())
 
 
 class Instance(NamedTuple):

@@ -17,6 +17,7 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
+from supportable.facts.instances import has_other_machine
 from supportable.facts.short_term import long_term_only
 from supportable.plan.schedule.ended_targets import without_ended
 from supportable.plan.schedule.in_place import find_barriers
@@ -139,8 +140,7 @@ class Planning(SharedWork):
     ) -> Planned:
         """Return one deployment's plan. With `among_many`, a named issuer need not apply; `before` is the current answer, if known."""
         deployment = with_named_programs(deployment)
-        has_other_machines = any(FIELDS[field].runs_on for field in deployment.values)
-        if not (deployment.programs or has_other_machines):
+        if not (deployment.programs or has_other_machine(deployment)):
             return self._plan_main_application(deployment, on_progress, before, among_many=among_many)
         # Imported lazily for fast startup: most systems have one application.
         from supportable.plan.stages.programs import plan_with_programs

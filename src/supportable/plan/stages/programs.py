@@ -35,13 +35,16 @@ from supportable.plan.search.steps import Plan, Solution
 from supportable.plan.stages.program_work import PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import answer_with_warnings
+from supportable.policy.engine.topics import with_unused
 
 
 def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Deployment, *, among_many: bool) -> Planned:
     """Return the plan for a system that has programs."""
     request, limits = shared.request, shared.request.limits.without_programs()
     whole_system = with_most_urgent_instance(deployment, assessment_of(shared.judge(deployment)).normalised.context_for)
-    evaluator = shared.evaluator_on(shared.question.as_of, whole_system, involved=shared.issuers, brief=among_many)
+    # A fleet has rules for the topics of all its systems. One that this system does not state counts as unused, as in `check`.
+    in_effect = with_unused(whole_system, shared.topics) if among_many else whole_system
+    evaluator = shared.evaluator_on(shared.question.as_of, in_effect, involved=shared.issuers, brief=among_many)
     evaluator.documents = shared.question.documents
 
     def plan_allowing(allow: AllowedValues) -> Planned:
@@ -52,7 +55,7 @@ def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Depl
     if OS_RELEASE not in limits.fields_by_option.values():
         planned = _avoid_unfit_os(planned, plan_allowing)
     if among_many or shared.question.documents:
-        before, warnings = evaluator.answer_for(whole_system), tuple[str, ...]()
+        before, warnings = evaluator.answer_for(in_effect), tuple[str, ...]()
     else:
         before, warnings = answer_with_warnings(shared.judge(whole_system), shared.asides)
     advice = planned.advice._replace(before=before)
