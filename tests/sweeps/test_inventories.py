@@ -587,3 +587,17 @@ def test_the_statement_is_complete_and_its_counts_agree(sweep, tmp_path):
         assert [int(count) for count in re.findall(r"on (\d+)", sentence)] == [count for count in counts if count]
     for section, rows in Counter(row[0] for row in statement).items():
         assert summary[section][1] == rows and f"<b>{section}</b>: {rows} row" in page
+
+
+@pytest.mark.parametrize("hypervisor", ["Hyper-V 2012 R2", "ESXi 6.7"])
+def test_a_guest_on_hosts_that_have_ended_needs_action(tmp_path, answerer, hypervisor):
+    """Whatever it runs, and although an inventory never says that a system has no further nodes."""
+    systems = ("Ubuntu 24.04", "RHEL 9.6", "Windows Server 2019", "Windows Server 2022")
+    cases = list(product(systems, ("", "PostgreSQL 17", "SQL Server 2022"), (1, 2)))
+    table = [(*row[:-1], hypervisor) for number, case in enumerate(cases) for row in rows_of(f"s{number}", *case)]
+
+    with judging.opened_fleet(save(tmp_path / "a.csv", [(*HEADER[:-1], "Hypervisor"), *table])) as (fleet, _):
+        rows = [row for batch in rows_in_effect(fleet, DAY) for row in batch.to_pylist()]
+
+    groups = {row["key"]: answer.group for row, answer in zip(rows, answerer.answers(rows), strict=True)}
+    assert [case for number, case in enumerate(cases) if groups[f"s{number}"] is not Group.ACT_NOW] == []

@@ -2,7 +2,7 @@ pack: microsoft-hyper-v-lifecycle
 issuer: microsoft
 subject: The life cycle of the Hyper-V hosts under virtual machines
 life_cycle: true
-revision: "2026-12-31"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

@@ -1,11 +1,11 @@
 document: hyper-v-hosts
 
 # For SQL Server, and for guests from Windows Server 2016 on, the documents on guests give the same dates.
+# One other guest is enough, so that the rules also apply where the list of nodes may be incomplete.
 applies:
   all:
-    - some: {nodes: {nodes.hypervisor: hyper-v}}
+    - some: {nodes: {all: [{nodes.hypervisor: hyper-v}, {not: {nodes.os.release: {at_least: windows-server-2016}}}]}}
     - not: {workload.product: sql-server}
-    - not: {some: {nodes: {nodes.os.release: {at_least: windows-server-2016}}}}
 
 clauses:
   - id: hyper-v-hosts.within-life-cycle
