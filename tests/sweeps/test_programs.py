@@ -7,6 +7,7 @@ import html
 import json
 import re
 from collections.abc import Iterator
+from itertools import batched
 
 import pytest
 import time_machine
@@ -101,8 +102,16 @@ def test_every_output_has_the_rows(sweep):
 
 def test_the_console_has_the_rows_however_it_learns_of_a_program(sweep, tmp_path):
     faults = []
-    with time_machine.travel(f"{DAY}T12:00:00Z"), console_in_process(tmp_path) as console:
-        for at, pair in enumerate(sample(sweep, 4)):
+    # Each pair gives four systems, and one page lists at most 100.
+    for number, pairs in enumerate(batched(sample(sweep, 4), 25, strict=False)):
+        faults += list_console_faults(pairs, tmp_path / str(number))
+    assert not faults, "\n".join(faults)
+
+
+def list_console_faults(pairs, folder) -> list[str]:
+    faults = []
+    with time_machine.travel(f"{DAY}T12:00:00Z"), console_in_process(folder) as console:
+        for at, pair in enumerate(pairs):
             # The row of an inventory does not say whether its machine is in a cluster.
             expected = check_file(pair, cluster="null").plain()
             names = {way: f"{way}{at}" for way in ("file", "edit", "sentence", "row")}
@@ -129,7 +138,7 @@ def test_the_console_has_the_rows_however_it_learns_of_a_program(sweep, tmp_path
                 listed = {system["name"] for system in console.systems(product=release, limit="100")}
                 if row["layer"] == "application" and not listed.issuperset(names.values()):
                     faults.append(f"{pair}: the filter for {row['product']} finds only {listed}")
-    assert not faults, "\n".join(faults)
+    return faults
 
 
 @pytest.mark.parametrize("cluster_software", ["WSFC", ""])
