@@ -237,7 +237,7 @@ def list_plan_faults(pair: Pair, path) -> Iterator[str]:
 
     (row,) = (row for row in before.stack if row.layer == "application" and row.program)
     due = DAY if row.ended else row.until
-    if due and due < HORIZON and can_last(row.program.name, pair.system):
+    if due and due < HORIZON and is_upgraded_alone(row.program.name, pair.system):
         own = [phase for phase in phases if any(step["items"] == [row.program.name] for step in phase["steps"])]
         with_system = own and any(step["field"].startswith("nodes.os.") for step in own[0]["steps"])
         day = own and (own[0]["by"] or DAY)
@@ -258,12 +258,23 @@ def list_plan_faults(pair: Pair, path) -> Iterator[str]:
 
 
 @cache
-def can_last(name: str, system: str) -> bool:
-    """Whether an application alone has a plan that reaches the target, and upgrades it if it ends before the horizon."""
+def plan_alone(name: str, system: str):
+    """Return whether the plan for an application alone reaches the target, and its row before and after."""
     text = f"os: {system}\napplication: {name}\ncluster: none\n"
     plan = plan_upgrade(ADVISOR, read_files({"a.yaml": text}), as_of=DAY)
-    old, new = (answer.stack[0] for answer in (check_text("a.yaml", text), plan.answer))
-    return bool(plan.target_met) and (old.until != new.until or (old.until or HORIZON) >= HORIZON)
+    return bool(plan.target_met), check_text("a.yaml", text).stack[0], plan.answer.stack[0]
+
+
+def can_last(name: str, system: str) -> bool:
+    """Whether an application alone has a plan that reaches the target, and changes its end if that comes before the horizon."""
+    is_met, old, new = plan_alone(name, system)
+    return is_met and (old.until != new.until or (old.until or HORIZON) >= HORIZON)
+
+
+def is_upgraded_alone(name: str, system: str) -> bool:
+    """Whether that plan has another release of it. For the latest release, it may only change the operating system."""
+    _, old, new = plan_alone(name, system)
+    return can_last(name, system) and old.product != new.product
 
 
 def test_a_plan_has_a_step_for_each_program_and_keeps_its_promise(sweep, tmp_path):
