@@ -12,7 +12,8 @@ from supportable.files.decoding import decode_with_encoding
 
 # An XML declaration, or without one, the section `all` of EXPRESSCLUSTER's `clp.conf`.
 _DECLARED_ENCODING = re.compile(
-    rb"""\s*<\?xml[^>]{0,200}\bencoding\s*=\s*["']([\w.-]{1,40})["']|\s*<(?s:.{0,8192}?)<(?:encode|charset)>([\w.-]{1,40})</"""
+    rb"\s*+[^<]{0,400}+"  # A prompt may stand above it.
+    rb"""(?:<\?xml[^>]{0,200}\bencoding\s*=\s*["']([\w.-]{1,40})["']|<(?s:.{0,8192}?)<(?:encode|charset)>([\w.-]{1,40})</)"""
 )
 # For the East Asian names, the codecs are the supersets that Windows writes.
 _CODECS = {
