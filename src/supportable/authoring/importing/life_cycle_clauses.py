@@ -55,7 +55,8 @@ def _write_release_test(life_cycle: LifeCycle) -> str:
     oldest = next((release for release in family if release in listed_releases), None)
     if life_cycle.origin != OPENEOX and oldest is not None:
         from_oldest_on = family[family.index(oldest) :]
-        if set(from_oldest_on) <= set(listed_releases):
+        # `at_least` would leave out a listed release of another family.
+        if set(from_oldest_on) == set(listed_releases):
             return f"{{at_least: {oldest}}}"
     return f"[{', '.join(dict.fromkeys(listed_releases))}]"
 
