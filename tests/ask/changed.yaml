@@ -147,3 +147,7 @@
 # A separate sentence counts as it would after a comma, where these words withhold the yes.
 "We moved from Unified Messaging to Teams. Is Exchange SE supported on Server 2022?": null
 "We moved from plain RHEL to RHEL for SAP Solutions 9.4. Is our S/4HANA pacemaker cluster supported?": null
+# The release on the other machine has ended.
+"Can qnetd run on RHEL 7 for a RHEL 8 cluster?": null
+"Our qnetd host runs RHEL 7 and the cluster is RHEL 8.10. Is that mix supported?": null
+"log shipping from SQL 2014 to SQL 2019": null

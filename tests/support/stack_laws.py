@@ -210,7 +210,7 @@ def steps_for_finished_nodes(run):
         for done, name, field, _, after in list_work_on_nodes(run):
             if name == newest and field in replacing and not done.builds:
                 yield f"{name} has {release} already, and gets {after[field]}"
-        if planned.plan.conflict and all(is_wish(blocker.requirement.clause) for blocker in planned.plan.core):
+        if planned.plan.conflict and all(is_wish(blocker.requirement.clause) for blocker in planned.plan.conflict):
             yield f"no plan leads to {release}, which {newest} has"
 
 

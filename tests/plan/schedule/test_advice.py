@@ -151,7 +151,7 @@ def test_a_system_has_no_known_failure_after_its_plan(planned, part):
         if made.plan.solutions:
             assert made.advice.last.status not in ("limited", "not-supported"), random_deployment(seed)
         else:
-            assert made.plan.met or made.plan.first or made.plan.core, random_deployment(seed)
+            assert made.plan.met or made.plan.identity_checks or made.plan.conflict, random_deployment(seed)
 
 
 @pytest.fixture
