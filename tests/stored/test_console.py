@@ -42,7 +42,7 @@ def stored(path):
         ("32a89f70", 4, (4, 1, 1)),
         ("65e2464f", 4, (4, 1, 1)),
         ("994306c1", 4, (4, 1, 1)),
-        ("629623ae9", 4, (5, 2, 1)),
+        ("82cdc4359", 4, (5, 2, 1)),
     ],
 )
 def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts):
@@ -70,7 +70,7 @@ def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts
         ("32a89f70", 9),
         ("65e2464f", 9),
         ("994306c1", 9),
-        ("629623ae9", 12),
+        ("82cdc4359", 12),
     ],
 )
 def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_path, commit, count):
@@ -107,7 +107,7 @@ def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_pa
 def test_edits_of_a_rows_programs_outlast_the_next_step(tmp_path):
     """A step reads the export again. Somebody had removed .NET 6 from the row, and made PostgreSQL its main application."""
     folder = Folder(tmp_path / "data")
-    restore_backup(HERE / "629623ae9" / "console.zip", folder)
+    restore_backup(HERE / "82cdc4359" / "console.zip", folder)
 
     with Console(folder.path, before=REUSE_WORKERS) as console:
         console.ready("/systems.csv")

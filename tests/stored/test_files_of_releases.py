@@ -18,7 +18,7 @@ from supportable.policy.folders.updates import is_signed, updated_packs
 
 COMMITS = (
     *("6a6ff35", "38bc4d2b", "a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25"),
-    *("6d637e06", "75946d48", "32a89f70", "65e2464f", "994306c1", "629623ae9"),
+    *("6d637e06", "75946d48", "32a89f70", "65e2464f", "994306c1", "82cdc4359"),
 )
 EARLIER = pytest.mark.system("`make test` runs only the last release")
 RELEASES = [*(pytest.param(commit, marks=EARLIER) for commit in COMMITS[:-1]), COMMITS[-1]]
@@ -27,7 +27,7 @@ SINCE_38BC4D2B = pytest.mark.parametrize("made", RELEASES[COMMITS.index("38bc4d2
 SINCE_A02F2CF6 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("a02f2cf6") :], indirect=True)
 """For what earlier commits did not record."""
 SINCE_32A89F70 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("32a89f70") :], indirect=True)
-SINCE_629623AE9 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("629623ae9") :], indirect=True)
+SINCE_82CDC4359 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("82cdc4359") :], indirect=True)
 FACTS_BESIDE = {
     ("cluster.rolling_upgrade", "operating-system-and-workload"): {
         "nodes": [
@@ -219,7 +219,7 @@ def test_a_normalised_inventory_is_judged_like_its_source(run, tmp_path):
     assert len(stored) == 5 and stored == fresh
 
 
-@SINCE_629623AE9
+@SINCE_82CDC4359
 @without_verdicts()
 def test_a_deployment_file_keeps_its_programs(run):
     rows = json.loads(run("check", "programs.yaml", *DAYS, "--format", "json"))["answer"]["stack"]
@@ -228,7 +228,7 @@ def test_a_deployment_file_keeps_its_programs(run):
     assert programs == {"Apache Tomcat 8.5": "running", "MySQL 5.7": "installed", "PostgreSQL 11": "mentioned"}
 
 
-@SINCE_629623AE9
+@SINCE_82CDC4359
 @pytest.mark.system("judges two fleets")
 def test_a_normalised_inventory_keeps_its_programs(run, tmp_path):
     """One of them has its name from the mapping, and one is only mentioned in a note."""
