@@ -130,6 +130,9 @@ def _parse_cached(
 
 def _was_read_correctly(condition: RepeatedCondition, parsed: ParsedQuestion, rest: ParsedQuestion) -> bool:
     """Return whether ordinary parsing read a repeated condition as its facts, and as nothing else. `rest` is the text without it."""
+    # `SAP HANA 2.0` is the wording of an assumption, but after another application it is a second one.
+    if len(parsed.deployment.programs) > len(rest.deployment.programs):
+        return True
     stated = stated_facts(parsed.deployment)
     adds_facts = stated != stated_facts(rest.deployment) and condition.facts.keys() <= stated.keys()
     asks_more = not (parsed.cues - rest.cues).isdisjoint((END_OF_SUPPORT, WHICH))
