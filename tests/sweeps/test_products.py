@@ -246,7 +246,7 @@ def find_loss(system, after, new):
     old = system.values
     applications = [after.values, *map(read_program, after.list_running_programs())]
     named = {(facts.get(WORKLOAD_PRODUCT), facts.get(WORKLOAD_RELEASE)) for facts in applications}
-    if named != {(old[WORKLOAD_PRODUCT], old.get(WORKLOAD_RELEASE)), (new.owner, new.value)}:
+    if named != {(old.get(WORKLOAD_PRODUCT), old.get(WORKLOAD_RELEASE)), (new.owner, new.value)}:
         return f"has {named}"
     left = dict(DETAILS[WORKLOAD_PRODUCT].items() & after.node_views()[0].items())
     is_old_main = after.values[WORKLOAD_PRODUCT] == old[WORKLOAD_PRODUCT]
@@ -395,3 +395,9 @@ def test_an_ended_release_in_other_words_is_named_and_never_fine(sweep, wording)
         if Group.FINE in (advice.answer.group, check_file(accepted).group):
             faults.append(f"{text}: is Fine")
     assert not faults, "\n".join(faults)
+
+
+def test_a_second_application_counts_even_if_an_assumption_has_its_name():
+    answer = ADVISOR.ask("Windows Server 2022, SQL Server 2025, SAP HANA 2.0", as_of=DAY).answer
+
+    assert answer.group is Group.ACT_NOW and "SAP HANA 2.0" in [row.product for row in answer.stack]

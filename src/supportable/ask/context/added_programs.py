@@ -19,7 +19,7 @@ from supportable.ask.statements.software import find_software
 from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.ask.text.text_form import TextForm, opens_a_question
 from supportable.evidence.names import applications
-from supportable.evidence.names.release_names import locate_releases
+from supportable.evidence.names.release_names import locate_releases, read_release_name
 from supportable.evidence.names.written import OTHER
 from supportable.evidence.phrases.choosing import is_clustered
 from supportable.evidence.phrases.idioms import blank_spans, text_of
@@ -81,11 +81,12 @@ def _find_sentence(text: str, name: _ProgramName) -> str:
 
 
 def _is_unknown_program(name: str) -> bool:
-    """Return whether a name means nothing else to the packs, as `Hyper-V`, `Veeam` and `IIS` do."""
+    """Return whether a name means nothing else to the packs, as `Hyper-V`, `Veeam`, `IIS` and `AIX 7.3` do."""
     has_own_word = not all(is_filler_word(word) or word[0].isdigit() for word in name.split())
     item = f"with {name}"
     is_third_party = bool(find_software(item, text_of(item), TextForm.DESCRIPTION, set()))
-    return has_own_word and not is_third_party and not is_known_name(name) and applications.is_unknown_software(name)
+    is_known = is_known_name(name) or bool(read_release_name(name))
+    return has_own_word and not is_third_party and not is_known and applications.is_unknown_software(name)
 
 
 def _find_addition(text: str, name: _ProgramName, known_facts: Fields) -> additions.Offsets | None:
