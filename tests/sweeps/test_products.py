@@ -343,7 +343,8 @@ def test_a_sentence_adds_a_program_as_a_file_does(sweep, wording):
         text = wording.format_map(named._asdict())
         advice = ADVISOR.ask(text, as_of=DAY)
         results = {"asked": outline(advice.answer), "kept": outline(check_file(advice.deployment_file()))}
-        expected = outline(check_file(named.file))
+        # A sentence that names no cluster is about a single server.
+        expected = outline(check_file(f"{named.file}cluster: none\ntopology: none\n"))
         faults += [f"{text}: {way} gives {found}, not {expected}" for way, found in results.items() if found != expected]
     assert not faults, "\n".join(faults)
 
