@@ -303,6 +303,11 @@ class Named(NamedTuple):
         return f"deployment: a\nos: {self.system}\nsoftware: [{self.first}, {self.second}]\n"
 
     @property
+    def single_server_file(self):
+        """The file with what a sentence implies if it names no cluster."""
+        return f"{self.file}cluster: none\ntopology: none\n"
+
+    @property
     def kind(self):
         return has_ended(self.first), has_ended(self.second), self.first.split()[0] == self.second.split()[0]
 
@@ -343,8 +348,7 @@ def test_a_sentence_adds_a_program_as_a_file_does(sweep, wording):
         text = wording.format_map(named._asdict())
         advice = ADVISOR.ask(text, as_of=DAY)
         results = {"asked": outline(advice.answer), "kept": outline(check_file(advice.deployment_file()))}
-        # A sentence that names no cluster is about a single server.
-        expected = outline(check_file(f"{named.file}cluster: none\ntopology: none\n"))
+        expected = outline(check_file(named.single_server_file))
         faults += [f"{text}: {way} gives {found}, not {expected}" for way, found in results.items() if found != expected]
     assert not faults, "\n".join(faults)
 
@@ -366,7 +370,7 @@ def test_a_sentence_in_the_console_adds_a_program(sweep, tmp_path):
     faults = []
     with console_in_process(tmp_path) as console:
         for at, named in enumerate(sweep.of(list_named(), sample=3)):
-            console.post("/deployments", name=f"file{at}", pasted=named.file)
+            console.post("/deployments", name=f"file{at}", pasted=named.single_server_file)
             console.post("/deployments", name=f"described{at}", words=ADDING[0].format_map(named._asdict()))
             console.post("/deployments", name=f"added{at}", words=f"{named.first} on {named.system}")
             console.post(f"/deployments/added{at}/readings", pasted=f"It also runs {named.second}")
