@@ -40,6 +40,7 @@ MENTIONS = [
     "PostgreSQL 17, 11",
     "SQL Server 2022 (prod) and 2012 (archive)",
     "MySQL 8.4/5.7",
+    "moved Tomcat 8.5 to 12 new hosts",
     "Acme upgraded from Tomcat 7 to 8.5",
     "Acme on Tomcat 9",  # It ends within 90 days.
     "Veeam Backup & Replication 10 (nightly)",

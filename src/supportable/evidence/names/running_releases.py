@@ -175,8 +175,9 @@ def _is_successor(name: str, target: str) -> bool:
         target = _drop_version(name) + target
     old_releases = read_release_name(name)
     if not old_releases:
-        program = _find_leading_program(target)
-        return program != name and _drop_version(program) == _drop_version(name)
+        # Nearly any number may be a version of such a program, so one with a word after it may be a count: `12 new hosts`.
+        is_only_program = _find_leading_program(target) == target
+        return is_only_program and target != name and _drop_version(target) == _drop_version(name)
     release = _find_leading_release(target)
     if not release:
         return False
