@@ -38,6 +38,12 @@ MENTIONS = [
     "PHP 8.4 (shop) and 7.4 (wiki)",
     "PostgreSQL 17 and 11",
     "PostgreSQL 17, 11",
+    "PostgreSQL 17 and 11 for the archive",
+    "PostgreSQL 17 for the shop and 11 for the archive",
+    "PostgreSQL 17 and 9.6 legacy",
+    "PostgreSQL 17, 11, 250",
+    "PHP 8.4 and 7.4 side by side",
+    "Acme on Tomcat 11 and 9 in parallel",
     "SQL Server 2022 (prod) and 2012 (archive)",
     "MySQL 8.4/5.7",
     "moved Tomcat 8.5 to 12 new hosts",
@@ -57,6 +63,9 @@ HARMLESS = [
     "Acme on Node 2",
     "Python 3.12/3.13",
     ".NET 10, 6 GB",
+    "PHP 8.4, 5.6 GB",
+    "Acme on Tomcat 11, 7 of 12 done",
+    "Acme on Tomcat 11 for 7 shops",
     "PHP 8.4 and 7.4 (removed)",
 ]
 GROUPS = {
@@ -103,6 +112,43 @@ def test_a_mapping_gives_a_name_the_dates_of_a_common_program(command, tmp_path,
     assert done.returncode == 10 and "not recognised" not in done.stdout, done.stderr
     answers = {row["key"]: row["group"] for row in map(json.loads, (tmp_path / "out.jsonl").read_text().splitlines())}
     assert {text: answers[f"s{number}"] for number, text in enumerate(groups)} == groups
+
+
+@pytest.mark.parametrize(
+    ("note", "group"),
+    [
+        ("SQL Server 2022/2014", "unknown"),
+        ("SQL Server 2014/2012 side by side", "unknown"),
+        ("SQL Server 2022 SP1/2014 SP3", "unknown"),
+        ("SQL Server 2022 Standard and 2012 Express", "unknown"),
+        ("Windows Server 2022/2012 R2", "unknown"),
+        ("Exchange SE/2016", "unknown"),
+        ("Exchange SE and 2016", "unknown"),
+        ("Oracle 19c/12c", "unknown"),
+        ("Oracle 11gR2/19c", "unknown"),
+        ("ESXi 8/6.7", "unknown"),
+        ("SQL Server 2022; also 2012", "unknown"),
+        ("SQL Server 2022 as well as 2012", "unknown"),
+        ("SQL Server 2022 (2012 for the archive)", "unknown"),
+        ("SQL Server 2022 and an old 2012 instance", "unknown"),
+        ("SQL Server 2022 (2016 compatibility)", "fine"),
+        ("SQL Server 2022, bought in 2016", "fine"),
+        ("PostgreSQL 17, 24/7", "fine"),
+        ("SQL Server 2022/2025 side by side", "fine"),
+        ("Windows Server 2022/2025", "fine"),
+        ("SQL Server 2022, 2016-05-01", "fine"),
+        ("PostgreSQL 17, 11.12.2025", "fine"),
+        ("PostgreSQL 17; 12:30", "fine"),
+    ],
+)
+def test_each_version_in_a_note_counts_in_a_file_and_in_an_inventory(command, tmp_path, note, group):
+    (tmp_path / "a.csv").write_text(f'Server,OS,Notes\na,{WINDOWS},"{note}"\n')
+    file = f"os: {WINDOWS}\ncluster: none\ndescription: '{note}'"
+
+    command("fleet", "check", "a.csv", "--answers", "out.jsonl", "--as-of", DAY, cwd=tmp_path)
+
+    assert json.loads((tmp_path / "out.jsonl").read_text())["group"] == group
+    assert Advisor().check(read_files({"a.yaml": file}), as_of=DAY).answer.group.value == group
 
 
 def test_the_summary_never_suggests_ignoring_the_list_of_software(command, tmp_path):

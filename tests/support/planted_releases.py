@@ -80,6 +80,18 @@ PLACES = (
         for header in ("Notes", "Role")
         for cell in ("{product} 2022 (prod) and {version} (archive)", "{product} 2022, 2019, {version}", "{product} 2022 + {version}; Acme")
     ),
+    *(
+        Place(header, cell, releases=("SQL Server 2014", "SQL Server 2012"))
+        for header in ("Notes", "Role")
+        for cell in (
+            "{product} 2022 and {version} for the archive",
+            "{product} 2022 for the shop and {version} for the archive",
+            "{product} 2022 (prod), {version} on port 1434",
+            "{product} 2022/{version} side by side",
+            "{product} 2022 and {version} instances",
+            "{product} 2022,{version}",
+        )
+    ),
     # Words for parts beside a server.
     *(
         Place(header, cell, releases=("SQL Server 2014", "SQL Server 2012", "MySQL 5.7"))

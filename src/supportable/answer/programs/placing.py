@@ -23,7 +23,6 @@ from supportable.facts.field_names import (
     NODES,
     OS_EXTENDED_SUPPORT,
     OS_PREFIX,
-    OS_RELEASE,
     WORKLOAD_PRODUCT,
     WORKLOAD_RELEASE,
 )
@@ -103,9 +102,9 @@ def place_other_machines(stated: Deployment) -> Iterator[PlacedProgram]:
         if value not in FIELDS[field].values or any(view.get(field) == value for view in stated.member_views()):
             continue
         source = next(iter(stated.fact(name).sources), Source(stated.name))
-        release = {OS_RELEASE: value} if field == OS_RELEASE else {WORKLOAD_PRODUCT: find_product(value), WORKLOAD_RELEASE: value}
+        alone = place_release({field: value}, stated, source)
         program = Program(name_of(field, value), source, node=definition.runs_on)
-        yield PlacedProgram(program, place_release(release, stated, source), field, nodes=(definition.runs_on,), is_on_other_machine=True)
+        yield PlacedProgram(program, alone, field, nodes=(definition.runs_on,), is_on_other_machine=True)
 
 
 def place_release(release: Facts, stated: Deployment, source: Source) -> Deployment:
@@ -115,7 +114,8 @@ def place_release(release: Facts, stated: Deployment, source: Source) -> Deploym
     if purchases.nodes:
         machine = machine.with_all_nodes([purchases.nodes[0]._replace(name=placeholder_name(1))])
     # An operating system's life-cycle rules need the application, which may have its own rules.
-    return derive(suppose_values(machine, {WORKLOAD_PRODUCT: ANY_APPLICATION, **release}, source=source))
+    product = find_product(str(release[WORKLOAD_RELEASE])) if WORKLOAD_RELEASE in release else ANY_APPLICATION
+    return derive(suppose_values(machine, {WORKLOAD_PRODUCT: product, **release}, source=source))
 
 
 def is_own_rule(rule: ClauseOutcome, field: str) -> bool:

@@ -43,6 +43,7 @@ _DETAILS_AT_MOST = 5
 _NUMBER = r"(?:\d\d?|(?:19|20)\d\d|[4-9]\d00)(?:\D|$)"
 """How a release begins: with one or two digits, a year, or the `7200` of AIX."""
 _SERIAL_NUMBER = re.compile(r"[^/]*\d{3}")
+_BEFORE_SLASH = re.compile(r"[cgi]?(?:R[12])?(?=/)")
 _PART_OF_IDENTIFIER = "-_./\\@="
 
 
@@ -177,11 +178,14 @@ def _find_end(text: str, start: int, last: Atom) -> int | None:
         position = word.end()
         if text.startswith(" ", position):
             position += 1
-    # The name may end inside a word if that cannot be a host's name: `mysql-server-5.7.44-1.el7`, `SQL 2014/SSRS`.
-    is_no_host = "." in last.text or text.startswith("/", last.end)
-    if end is None and is_no_host and read_release_name(text[start : last.end]):
-        return last.end
-    return end
+    if end is not None:
+        return end
+    # The name may end inside a word if that cannot be a host's name: `mysql-server-5.7.44-1.el7`, `SQL 2014/SSRS`, `Oracle 19c/12c`.
+    before_slash = _BEFORE_SLASH.match(text, last.end)
+    if before_slash is None and "." not in last.text:
+        return None
+    end = before_slash.end() if before_slash else last.end
+    return end if read_release_name(text[start:end]) else None
 
 
 def _begins_numbered_name(text: str) -> bool:

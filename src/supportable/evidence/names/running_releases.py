@@ -12,12 +12,14 @@ from collections.abc import Callable, Collection, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from supportable.evidence.names.applications import split_list
+from supportable.evidence.names import name_of
+from supportable.evidence.names.applications import read_application, split_list
 from supportable.evidence.names.named_values import Facts
 from supportable.evidence.names.product_parts import is_add_on, is_only_part
 from supportable.evidence.names.release_names import RELEASE_FIELDS, is_only_release, locate_releases, read_release_name
 from supportable.facts.catalogue import per_catalogue
-from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
+from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.language.words import word_forms, word_list
 
 _CONTEXT_CHARS = 80
 """How many letters before and after a name are looked at."""
@@ -43,13 +45,16 @@ _SUCCESSOR_AFTER = re.compile(
     rf"(?i)[ ,;:(-]*(?:(?:was|is|has been) )?(?:(?:{_MOVED} )?to|replaced (?:by|with)|now|auf|jetzt|vers) (?P<version>\d.*)"
 )
 """After a former release, the version that took its place: ` to 2014`, `, now 2014`."""
-_AND = r"(?:and|or|und|oder|et|ou) "
+_AND = r"(?:and|or|plus|as well as|und|oder|sowie|et|ou) "
 _FURTHER_VERSION = re.compile(
-    rf"(?i)(?: ?\([^()]*\))? ?(?:, |[;/&+] ?|{_AND})"  # A comma needs its space: `9,6` is one version.
-    r"(?P<version>\d+(?:\.\d+)*(?: ?R2|[gci])?)"
-    rf"(?= ?(?:$|[,;/&+(]|\.(?: |$)|{_AND}))"  # With a word after it, it is a count: `12 cores`.
+    r"(?i)(?: [^\W\d]\w*+){0,4}?(?:\)| ?\([^()]*\))?? ?"  # Words on the version before.
+    rf"(?P<separator>, |,(?=\d[\d.]{{2}})|[;/&+(] ?|{_AND})"  # `9,6` is one version, and `2022,2014` is two.
+    r"(?:(?:also|still|an?|the|old|older|legacy|auch|noch) )*"
+    r"(?!\d\d?\.0?[1-9]\d?\.20\d\d)"  # A date.
+    r"(?P<version>(?>\d+(?:\.\d+)*)[gci]?(?: ?R[12])?)(?![\w%]|[-:]\d)"
+    r"(?= (?P<next_word>\w+)|)"
 )
-"""After a release that runs, another version of it: ` (prod) and 11`, `/2.7`."""
+"""After a release that runs, what may be another version of it: ` (prod) and 11`, ` for the shop, 11`, `/2.7`."""
 _PIECES_AHEAD = 5
 _NOT_DONE = re.compile(
     r"(?i)\?|n't\b|\b(?:not|never|be|being|gets?|getting|will|if|once|until|when|next|soon|partly|partially|half|mostly|nicht|wird|pas)\b"
@@ -70,14 +75,16 @@ class NamedRelease(NamedTuple):
 
     def is_among(self, stated: Collection[tuple[str, object]]) -> bool:
         """Return whether it only repeats one of these facts. That may be the system of a witness, or a more exact version."""
-        values = [value for _, value in stated]
-        for release in self.releases:
-            field = next(field for field in RELEASE_FIELDS if field in release)
-            if field in (WORKLOAD_RELEASE, OS_RELEASE) and release[field] in values:
-                return True
-            if any(stated_field == field and f"{value}.".startswith(f"{release[field]}.") for stated_field, value in stated):
-                return True
-        return False
+        repeats = [_is_stated(release, stated) for release in self.releases]
+        # `AIX 7.2` is one of several releases, whereas `SQL Server 2022/2014` may be both.
+        return bool(repeats) and (all(repeats) if "/" in self.name else any(repeats))
+
+
+def _is_stated(release: Facts, stated: Collection[tuple[str, object]]) -> bool:
+    field = next(field for field in RELEASE_FIELDS if field in release)
+    if field in (WORKLOAD_RELEASE, OS_RELEASE) and any(value == release[field] for _, value in stated):
+        return True
+    return any(stated_field == field and f"{value}.".startswith(f"{release[field]}.") for stated_field, value in stated)
 
 
 def list_running(text: str) -> Iterator[NamedRelease]:
@@ -200,11 +207,14 @@ def _name_bare_versions(before: str, name: str, after: str, following: str, find
         successor = _SUCCESSOR_AFTER.match(rest)
         successor_name = find_name(product + successor["version"]) if successor else ""
         return [successor_name] if successor_name else []
-    names = []
+    names: list[str] = []
     while further := _FURTHER_VERSION.match(rest):
         further_name, rest = find_name(product + further["version"]), rest[further.end() :]
+        if not word_list("counted").isdisjoint(word_forms(further["next_word"] or "")):
+            continue
         if not further_name:
-            return []  # The numbers are something else, such as the date `11/12/2025`.
+            # After a slash, the numbers before it are something else too, such as the date `11/12/2025`.
+            return [] if further["separator"] == "/" else names
         if not _is_former("", further_name, rest):
             names.append(further_name)
     return names
@@ -213,11 +223,14 @@ def _name_bare_versions(before: str, name: str, after: str, following: str, find
 def _drop_version(name: str) -> str:
     """Return the start of a name, up to its version.
 
-    >>> _drop_version("Db2 10.5"), _drop_version("RHEL7")
-    ('Db2 ', 'RHEL')
+    >>> _drop_version("Db2 10.5"), _drop_version("RHEL7"), _drop_version("Exchange SE")
+    ('Db2 ', 'RHEL', 'Exchange Server ')
     """
-    version = re.search(r"(?<= )\d", name) or re.search(r"\d", name)
-    return name[: version.start()] if version else name
+    if version := re.search(r"(?<= )\d", name):
+        return name[: version.start()]
+    if product := read_application(name).get(WORKLOAD_PRODUCT):
+        return f"{name_of(WORKLOAD_PRODUCT, product)} "
+    return re.split(r"\d", name)[0]
 
 
 def _find_leading_release(text: str) -> str:

@@ -52,8 +52,7 @@ def separate_applications(lines: Sequence[KeyLine], file_lines: Sequence[KeyLine
     known_lines = [line for line in split_lines if line not in unknown_lines]
     program_lines = [*_list_other_releases(known_lines, file_lines), *unknown_lines]
     programs = [Program(line.text, FactLocation(line.value.place, line.key.text).source, node=node) for line in program_lines]
-    programs += deployment_software.list_mentions_in_components(known_lines)
-    programs += deployment_software.list_mentions_in_unknown(unknown_lines)
+    programs += deployment_software.list_mentions(known_lines, unknown_lines)
     fact_lines = [] if node else deployment_software.list_programs_with_facts(unknown_lines, split_lines)
     names = [YamlScalar(line.text, line.value.place) for line in unknown_lines if line not in fact_lines]
     kept_lines = [line for line in split_lines if line not in program_lines]

@@ -66,34 +66,25 @@ def list_programs_with_facts(programs: Sequence[KeyLine], lines: Sequence[KeyLin
     return fact_lines
 
 
-def list_mentions_in_components(lines: Sequence[KeyLine]) -> list[Program]:
-    """Return the releases in a line of software of which rules read only the component: `Veeam Agent and MySQL 5.7`."""
-    component_lines = [line for line in lines if line.field == THIRD_PARTY and any(map(str.isdigit, line.text))]
-    if not component_lines:
+def list_mentions(known_lines: Sequence[KeyLine], unknown_lines: Sequence[KeyLine]) -> list[Program]:
+    """Return the releases that lines of software name without giving them as a fact.
+
+    Rules read only the component of `Veeam Agent and MySQL 5.7`. `PostgreSQL 17 and 11` is unknown software, because it is no one release.
+    """
+    component_lines = [line for line in known_lines if line.field == THIRD_PARTY and any(map(str.isdigit, line.text))]
+    numbered_lines = [line for line in unknown_lines if _SEVERAL_NUMBERS.search(line.text)]
+    if not component_lines and not numbered_lines:
         return []
     # Imported lazily for fast startup: most files name only known products.
     from supportable.evidence.names.running_releases import list_mentioned_programs, list_running
 
     mentions = []
-    for line in component_lines:
-        names = [*(release.name for release in list_running(line.text)), *list_mentioned_programs(line.text)]
+    for line in (*component_lines, *numbered_lines):
+        names = [release.name for release in list_running(line.text)]
+        if line in component_lines:
+            names += list_mentioned_programs(line.text)
         source = Source(line.value.place.file, line.value.place.line)
         mentions += [Program(name, source, Presence.MENTIONED) for name in names]
-    return mentions
-
-
-def list_mentions_in_unknown(lines: Sequence[KeyLine]) -> list[Program]:
-    """Return the releases in the lines of unknown software. `PostgreSQL 17 and 11` is such a line, because it gives no one release."""
-    numbered_lines = [line for line in lines if _SEVERAL_NUMBERS.search(line.text)]
-    if not numbered_lines:
-        return []
-    # Imported lazily for fast startup: most names have one version.
-    from supportable.evidence.names.running_releases import list_running
-
-    mentions = []
-    for line in numbered_lines:
-        source = Source(line.value.place.file, line.value.place.line)
-        mentions += [Program(release.name, source, Presence.MENTIONED) for release in list_running(line.text)]
     return mentions
 
 
