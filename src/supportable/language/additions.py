@@ -12,7 +12,8 @@ import re
 Offsets = tuple[int, int]
 
 _CLAUSE_START = r"(?:^|(?<=[.?!(])|[,;:]|,? (?:and|that|which|if)\b) ?"
-_SYSTEM = r"(?:it|they|we|(?:the|this|these|our|both|all)(?: same)? (?:servers?|machines?|box|hosts?|cluster|system|nodes|vms?))"
+_MACHINES = r"(?:the|this|these|our|both|all)(?: same)? (?:servers?|machines?|box|hosts?|cluster|system|nodes|vms?)"
+_SYSTEM = rf"(?:it|they|we|{_MACHINES}|(?:one|each|every) node)"
 _AND = r"(?:and|plus|as well as|&|\+)"
 _SEPARATOR = rf"(?:,? {_AND}|,)"
 _NAME = r"(?-i:(?:[a-z][\w-]* ){0,2}\d(?:\.?\w)*|[A-Z](?:\.?[\w+#-])*(?: [A-Z\d](?:\.?[\w+#-])*){0,5})"

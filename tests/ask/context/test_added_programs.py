@@ -65,6 +65,27 @@ def test_a_program_without_dates_gets_the_answer_of_a_file():
     assert (answer.kind, answer.group, answer.typed_words.undated_software) == ("verdict", "unknown", ("Frobnix 9",))
 
 
+@pytest.mark.parametrize(
+    ("sentence", "is_cluster"),
+    [
+        ("The cluster also runs Tomcat 11.", True),
+        ("Both nodes also run PostgreSQL 17.", True),
+        ("One node also runs Tomcat 11.", True),
+        ("It also runs Tomcat 11 on all nodes.", True),
+        ("The server also runs Tomcat 11.", False),
+        ("It also runs Node.js 24.", False),
+    ],
+)
+def test_the_words_that_add_a_program_can_say_that_it_is_a_cluster(sentence, is_cluster):
+    answer = Advisor().ask(f"{SQL}. {sentence}", as_of=DAY).answer
+    assert answer.group == "fine" and any(row.layer == "cluster" for row in answer.stack) == is_cluster
+
+
+def test_a_program_on_one_node_is_no_other_use_of_a_dags_cluster():
+    answer = Advisor().ask("Exchange SE DAG on Windows Server 2022. One node also runs SQL Server 2022.", as_of=DAY).answer
+    assert answer.group == "fine" and "SQL Server 2022" in [row.product for row in answer.stack]
+
+
 def test_only_the_words_beside_a_program_are_quoted():
     assert parse(f"{SQL}. It also runs PostgreSQL 12 for the wiki.").deployment.unread_clauses == ("wiki",)
 

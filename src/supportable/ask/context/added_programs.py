@@ -9,7 +9,7 @@ Only these wordings count: "also runs", "a second instance of", and a list. A re
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
 from supportable.ask.context.asked_programs import has_only_dates
@@ -29,7 +29,7 @@ from supportable.facts.field_names import TOPOLOGY, WORKLOAD_PRODUCT
 from supportable.facts.programs import Program
 from supportable.language import additions
 from supportable.language.moves import names_move
-from supportable.language.phrases import MOST_NODES, WHICH
+from supportable.language.phrases import CLUSTER, MOST_NODES, WHICH
 from supportable.language.tokens import COMMA, STOP
 from supportable.language.words import is_filler_word, word_list
 
@@ -66,6 +66,13 @@ def separate_programs(text: str, known_facts: Fields) -> tuple[str, list[Program
     if not added or any(is_asking(_find_sentence(text, name)) for name in remaining):
         return text, []
     return _remove_programs(text, first, added, known_facts)
+
+
+def speaks_of_cluster(text: str, programs: Iterable[Program]) -> bool:
+    """Return whether the text from which programs were taken says that the system is a cluster, as in "The nodes also run ..."."""
+    for program in programs:
+        text = text.replace(program.name, "")
+    return CLUSTER in read_statements(additions.close_gaps(text)).cues
 
 
 def _find_releases(text: str) -> Iterator[_ProgramName]:

@@ -15,7 +15,7 @@ from functools import partial
 from typing import NamedTuple
 
 from supportable.answer.parts import UnderstoodPhrase
-from supportable.ask.context.added_programs import separate_programs
+from supportable.ask.context.added_programs import separate_programs, speaks_of_cluster
 from supportable.ask.context.asked_programs import separate_asked_programs
 from supportable.ask.context.conflicts import ConflictResolver, SystemStatements
 from supportable.ask.context.remarks import find_misleading
@@ -44,7 +44,7 @@ from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import family_of
 from supportable.formatting.words import counted, day_in_words
 from supportable.language.moves import is_move_finished
-from supportable.language.phrases import END_OF_SUPPORT, TOWARDS, WHICH
+from supportable.language.phrases import CLUSTER, END_OF_SUPPORT, TOWARDS, WHICH
 from supportable.policy.question import PolicyQuery
 from supportable.redaction.text import redact
 from supportable.search.query import TEXT_MAX
@@ -168,10 +168,12 @@ def _parse(
     unreadable, dates_ahead = find_open_dates(text, today) if today else ([], [])
     unread = (*truncation_note, *unreadable, *dates_ahead)
 
-    text, added = separate_programs(text, known_facts or {})
-    text, programs = separate_asked_programs(text)
+    about_main, added = separate_programs(text, known_facts or {})
+    about_main, programs = separate_asked_programs(about_main)
     programs += added
-    reading, asides = _read_without_asides(text, known_facts)
+    reading, asides = _read_without_asides(about_main, known_facts)
+    if added and CLUSTER not in reading.cues and speaks_of_cluster(text, added):
+        reading = reading._replace(cues={**reading.cues, CLUSTER: []})
     resolver = _make_resolver(reading)
     resolved = [remove_unstated_facts(reading, system) for system in resolver.systems()]
     systems = []
