@@ -20,7 +20,7 @@ def leave_application_open(deployment: Deployment) -> Deployment:
     """Return the facts by which packs may be skipped. The application is left out if other programs will be judged in its place."""
     is_mentioning = any(program.presence is Presence.MENTIONED for program in deployment.programs)
     has_unread_words = bool(deployment.unread_clauses) or any(phrase.is_unread for phrase in deployment.parsed_phrases)
-    if is_mentioning or has_unread_words or has_other_machine(deployment):
+    if is_mentioning or has_unread_words or _has_release_unlike_nodes(deployment):
         # A mention, unread words or another machine may have any product, also an operating system.
         return Deployment(deployment.name)
     if not deployment.programs:
@@ -31,6 +31,12 @@ def leave_application_open(deployment: Deployment) -> Deployment:
 def has_other_machine(deployment: Deployment) -> bool:
     """Return whether a fact names a release on a machine that is no node, such as the system of a witness."""
     return any(FIELDS[field].runs_on and value is not ABSENT for field, value in deployment.values.items())
+
+
+def _has_release_unlike_nodes(deployment: Deployment) -> bool:
+    """Return whether another machine has a release that no node has."""
+    others = [(FIELDS[field].like, value) for field, value in deployment.values.items() if FIELDS[field].runs_on and value is not ABSENT]
+    return any(all(view.get(field) != value for view in deployment.member_views()) for field, value in others)
 
 
 class Instance(NamedTuple):
