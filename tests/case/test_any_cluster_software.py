@@ -101,6 +101,13 @@ def test_a_question_is_not_taken_for_the_name_of_cluster_software(run, needed):
     assert "contract" not in needed or "Limited support by Microsoft" in text
 
 
+@pytest.mark.parametrize("name", ["MySQL 8.4", "SharePoint 2016", "Tomcat 8.5", "Tomcat"])
+def test_a_known_program_is_not_taken_for_cluster_software(run, name):
+    text = run(f"ask 'Exchange SE on Windows Server 2022 with {name}'")
+
+    assert name in text and "is cluster software" not in text
+
+
 OLD_CLUSTER = "application: Exchange 2003 Enterprise\nos: Windows Server 2003 Enterprise\ncluster: MSCS\nnodes: 2\n"
 
 

@@ -1,6 +1,6 @@
 """Tells what a value that names no known cluster software may be: a third party's product, or the cluster's own name.
 
-`Acme (third-party)` says which it is. A plain `Acme` is probably a product, and `sql-prod01` is the name of the cluster.
+`Acme` is probably a product, and `sql-prod01` is the name of the cluster.
 """
 
 import re
@@ -10,27 +10,9 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.language.words import is_everyday, is_filler_word
 
-_THIRD_PARTY = re.compile(
-    r"(?i)(?:an? )?(?:(?:third|3rd)[- ]?party|no[nt][- ](?:microsoft|mscs|wsfc)|dritt(?:anbieter|hersteller))"
-    r"(?:[- ]?(?:failover|cluster(?:ing|ware)?|ha|high[- ]availability|service|software|solution|product|manager|vendor))*"
-)
-_BEFORE_REMARK = re.compile(r"[,:()]")
 _HOST_NAME = re.compile(r"(?!.* ).*(?:[\d_.]|[a-z]-[a-z]).*")
 """One word with a digit, an underscore, a dot or a hyphen in it."""
 _NO_NAME = re.compile(r"(?i)\W*|unknown|unbekannt|tb[acd]|todo|n/?a|(?:no|not|without) .*")
-
-
-def name_beside_third_party(text: str) -> str | None:
-    """Return the rest of a value that says "third party", or `None` if it does not say so.
-
-    >>> [name_beside_third_party(text) for text in ("3rd party software", "Acme (third-party)", "no third party")]
-    ['', 'Acme', None]
-    """
-    parts = [part.strip() for part in _BEFORE_REMARK.split(text) if part.strip()]
-    names = [part for part in parts if not _THIRD_PARTY.fullmatch(part)]
-    if len(names) == len(parts) or len(names) > 1 or any(map(is_truth_word, names)):
-        return None
-    return "".join(names)
 
 
 def is_service_open(deployment: Deployment) -> bool:
@@ -47,7 +29,16 @@ def find_written_software(deployment: Deployment) -> str:
 def find_mentioned_software(deployment: Deployment) -> str:
     """Return the one unknown proper name in a text that names no cluster software."""
     name = _find_product_name(deployment, "")
-    return name if CLUSTER_SOFTWARE in deployment.values and is_proper_name(name) else ""
+    may_be_software = CLUSTER_SOFTWARE in deployment.values and is_proper_name(name)
+    return name if may_be_software and not _is_known_program(name) else ""
+
+
+def _is_known_program(name: str) -> bool:
+    # Imported lazily for fast startup: few texts have an unknown name.
+    from supportable.evidence.names.applications import read_application
+    from supportable.program_dates.own_dates import known_table
+
+    return bool(read_application(name)) or known_table().match(name) is not None
 
 
 def is_proper_name(text: str) -> bool:

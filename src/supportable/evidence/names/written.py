@@ -231,7 +231,7 @@ def _read_packaged_release(text: str, field: str, known: Mapping[str, Value]) ->
 
 def _read_third_party(text: str, field: str) -> WrittenValue | None:
     """Read cluster software that is called a third party's, with or without its name."""
-    from supportable.evidence.names.cluster_software import name_beside_third_party
+    from supportable.evidence.names.third_party_label import name_beside_third_party
 
     name = name_beside_third_party(text)
     if name is None:

@@ -14,8 +14,8 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
-from supportable.evidence.names.cluster_software import name_beside_third_party
 from supportable.evidence.names.keys import field_called
+from supportable.evidence.names.third_party_label import name_beside_third_party
 from supportable.facts.field_names import HYPERVISOR, VIRTUAL
 from supportable.facts.field_types import Field
 from supportable.facts.fields import FIELDS, fold_name
