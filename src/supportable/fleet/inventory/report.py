@@ -10,6 +10,7 @@ column means. `|doubts` is a column of the converted inventory, whose entries (m
 
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
@@ -150,6 +151,8 @@ class InventoryTally:
         self.hidden_cell_places: Mapping[tuple[str, str], str] = {}
         """For each column and cell that is not shown, its first position, such as `line 4`."""
         self.names_not_listed = 0
+        self.unknown_cells = 0
+        self._cell_has_unknown = False
         self.partly_read: Counter[str] = Counter()
         """For each column, the number of unrecognised cells that still gave a fact."""
         self.unchecked: Counter[tuple[str, str]] = Counter()
@@ -197,8 +200,17 @@ class InventoryTally:
             self.set_aside(place, reason, rows=len(indices))
             self.unusable.setdefault(place, []).extend(indices)
 
+    @contextmanager
+    def reading_cell(self, rows: int) -> Iterator[None]:
+        """Count a cell that stands in several rows once in each, however many of its pieces are recorded with `count_unknown`."""
+        self._cell_has_unknown = False
+        yield
+        if self._cell_has_unknown:
+            self.unknown_cells += rows
+
     def count_unknown(self, column: str, text: str, rows: int, cell: str = "") -> None:
         """Record an unrecognised text. If it is only a piece of a cell, `cell` is all of it."""
+        self._cell_has_unknown = True
         key = (column, text[:SHOWN_AT_MOST])
         if key in self.unknown_texts or len(self.unknown_texts) < DIFFERENT_AT_MOST:
             self.unknown_texts[key] += rows
@@ -241,7 +253,7 @@ def make_report(tally: InventoryTally) -> InventoryReport:
         set_aside=tuple(tally.skipped_rows),
         reasons=rank_counts(tally.skipped_by_reason),
         unknown_names=tuple(_list_unknown_names(tally)),
-        unknown_cells=sum(tally.unknown_texts.values()) + tally.names_not_listed,
+        unknown_cells=tally.unknown_cells,
         names_not_listed=tally.names_not_listed,
         duplicates=tally.duplicates,
         duplicate_keys=tuple(duplicate_keys),

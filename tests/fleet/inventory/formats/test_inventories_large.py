@@ -8,7 +8,7 @@ import pyarrow
 import pyarrow.compute as pc
 import pyarrow.parquet
 import pytest
-from hypothesis import given
+from hypothesis import example, given
 from hypothesis import strategies as st
 
 import messy_inventory as inventory
@@ -90,6 +90,7 @@ WORDS = st.one_of(
 
 
 @given(st.sampled_from(list(FIELDS)), st.lists(st.one_of(st.none(), WORDS), min_size=1, max_size=20), st.booleans())
+@example("workload.product", ["Acme 1, Frobnix 2, Blorf", None, "Acme 1, Frobnix 2, Blorf"], False)
 def test_column_translation_matches_per_cell_translation(name, texts, worded):
     """Each value equals the result of `Column.meaning` for that cell, and unrecognised cells are counted."""
     column = Column("c", (name,), {}, frozenset({"?"}), frozenset({"-"})) if worded else Column("c", (name,))

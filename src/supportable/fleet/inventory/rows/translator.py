@@ -83,7 +83,8 @@ class ColumnTranslator:
         for field in self.column.settable:
             translated.cells[field] = self._encode(field, [meaning.get(field) for meaning in meanings]).take(positions)
         for text, rows in rows_by_text(encoded, lambda text: _says_more_than_facts(readings[text])):
-            self._add_what_gave_no_fact(translated, text, readings[text], rows)
+            with self._tally.reading_cell(len(rows)):
+                self._add_what_gave_no_fact(translated, text, readings[text], rows)
         if self.column.lists_programs and self.column.translations:
             for text, rows in rows_by_text(encoded, lambda text: bool(self._list_accepted(text))):
                 self._count_accepted(text, len(rows))
@@ -93,7 +94,8 @@ class ColumnTranslator:
         """Return the programs and roles of a cell, which all run beside the application of another column."""
         program_names = [name for name in self.column.split(cell.text) if not is_placeholder(name)]
         names = self.column.list_beside(program_names, cell.main)
-        programs = self._show_programs(names, cell.text, len(cell.rows))
+        with self._tally.reading_cell(len(cell.rows)):
+            programs = self._show_programs(names, cell.text, len(cell.rows))
         self._count_other_software(self._read(cell.text), len(cell.rows))
         self._count_accepted(cell.text, len(cell.rows))
         roles = [(role, cell.rows) for role in self._list_roles(names)]
