@@ -21,6 +21,7 @@ SQL = "SQL Server 2022 on Windows Server 2022"
         (f"{SQL}, also runs MySQL 5.7, nginx 1.18 and Redis, Cloud Witness", f"{SQL}, Cloud Witness", ["MySQL 5.7", "nginx 1.18", "Redis"]),
         (f"{SQL} that also runs Veeam and Oracle 12c Release 2", f"{SQL} that also runs Veeam", ["Oracle 12c Release 2"]),
         (f"{SQL} with another instance of SQL Server 2014 Express Edition", SQL, ["SQL Server 2014 Express Edition"]),
+        (f"{SQL}. It also runs SQL Server 2014 FCI.", "SQL Server 2014 FCI on Windows Server 2022.", ["SQL Server 2022"]),
         ("Debian 12 running MariaDB 10.11 as well as PostgreSQL 11", "Debian 12 running PostgreSQL 11", ["MariaDB 10.11"]),
         ("MySQL 8.4 and SQL Server 2022 Always On cluster", "SQL Server 2022 Always On cluster", ["MySQL 8.4"]),
         ("SQL Server 2022 and PostgreSQL 16 with Patroni", "PostgreSQL 16 with Patroni", ["SQL Server 2022"]),
@@ -84,6 +85,13 @@ def test_the_words_that_add_a_program_can_say_that_it_is_a_cluster(sentence, is_
 def test_a_program_on_one_node_is_no_other_use_of_a_dags_cluster():
     answer = Advisor().ask("Exchange SE DAG on Windows Server 2022. One node also runs SQL Server 2022.", as_of=DAY).answer
     assert answer.group == "fine" and "SQL Server 2022" in [row.product for row in answer.stack]
+
+
+@pytest.mark.parametrize("subject", ["Each node also runs", "The nodes also run", "It also runs"])
+@pytest.mark.parametrize("design", ["FCI", "AG"])
+def test_a_clustered_second_application_is_another_use_of_a_dags_cluster(subject, design):
+    answer = Advisor().ask(f"Exchange SE DAG on Windows Server 2022. {subject} SQL Server 2022 {design}.", as_of=DAY).answer
+    assert answer.group == "act-now" and "also used for something else" in answer.headline
 
 
 def test_only_the_words_beside_a_program_are_quoted():

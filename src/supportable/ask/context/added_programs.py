@@ -57,6 +57,8 @@ def separate_programs(text: str, known_facts: Fields) -> tuple[str, list[Program
         span = _find_addition(text, name, known_facts)
         if span is None and first is not None and name in releases:
             span = _find_list_item(blank_spans(text, list(added.values())), name, first)
+        if span is not None and _is_use_of_cluster(text, name):
+            continue
         if span is not None and (name in releases or has_only_dates(name.words) or _is_unknown_program(name.words)):
             added[name] = span
         elif first is None and name in releases:
@@ -81,6 +83,15 @@ def _find_releases(text: str) -> Iterator[_ProgramName]:
             end = longer.end()
         if applications.can_run_beside(applications.read_application(text[start:end])):
             yield _ProgramName(text[start:end], start, end)
+
+
+def _is_use_of_cluster(text: str, name: _ProgramName) -> bool:
+    """Return whether a pack reads a clustered application as a fact about this cluster: "also runs SQL Server 2022 FCI" of a DAG."""
+    if TOPOLOGY not in applications.read_application(name.words):
+        return False
+    reading = read_statements(text)
+    read_by_phrases = [reading.written(*statement.span) for statement in reading.statements if statement.phrase]
+    return any(f" {name.words}" in words for words in read_by_phrases)
 
 
 def _find_sentence(text: str, name: _ProgramName) -> str:
