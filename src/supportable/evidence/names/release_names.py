@@ -43,7 +43,8 @@ _DETAILS_AT_MOST = 5
 _NUMBER = r"(?:\d\d?|(?:19|20)\d\d|[4-9]\d00)(?:\D|$)"
 """How a release begins: with one or two digits, a year, or the `7200` of AIX."""
 _SERIAL_NUMBER = re.compile(r"[^/]*\d{3}")
-_BEFORE_SLASH = re.compile(r"[cgi]?(?:R[12])?(?=/)")
+_REST_OF_VERSION = re.compile(r"[cgi]?(?:R[12])?(?=/)|(?<= 20\d\d)(?:R2)?(?=\\|-20\d\d\b)")
+"""After a number, up to a sign that ends the name: `19c/12c`, `2012\\PROD`, `2012-2022`. Without the space, `sql2012\\PROD` is a host."""
 _PART_OF_IDENTIFIER = "-_./\\@="
 
 
@@ -154,6 +155,8 @@ def _find_last_atom(text_atoms: Sequence[Atom], first: int) -> Atom | None:
 
 def _may_be_release(text: str, start: int, last: Atom) -> bool:
     """Sort out the numbers that differ in every row, because reading a name is slow: `SQL 10.1.7.32`, `sql2016-4711`."""
+    if _REST_OF_VERSION.match(text, last.end):
+        return True
     if "." not in last.text:
         word = _WORD.match(text, last.end)
         return word is None or not _SERIAL_NUMBER.match(word[0])
@@ -181,10 +184,10 @@ def _find_end(text: str, start: int, last: Atom) -> int | None:
     if end is not None:
         return end
     # The name may end inside a word if that cannot be a host's name: `mysql-server-5.7.44-1.el7`, `SQL 2014/SSRS`, `Oracle 19c/12c`.
-    before_slash = _BEFORE_SLASH.match(text, last.end)
-    if before_slash is None and "." not in last.text:
+    rest = _REST_OF_VERSION.match(text, last.end)
+    if rest is None and "." not in last.text:
         return None
-    end = before_slash.end() if before_slash else last.end
+    end = rest.end() if rest else last.end
     return end if read_release_name(text[start:end]) else None
 
 

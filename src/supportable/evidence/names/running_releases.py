@@ -48,10 +48,11 @@ _SUCCESSOR_AFTER = re.compile(
 _AND = r"(?:and|or|plus|as well as|und|oder|sowie|et|ou) "
 _FURTHER_VERSION = re.compile(
     r"(?i)(?: [^\W\d]\w*+){0,4}?(?:\)| ?\([^()]*\))?? ?"  # Words on the version before.
-    rf"(?P<separator>, |,(?=\d[\d.]{{2}})|[;/&+(] ?|{_AND})"  # `9,6` is one version, and `2022,2014` is two.
+    rf"(?P<separator>, |,(?=\d[\d.]{{2}})|[;/\\&+(] ?|-(?=20\d\d\b)|{_AND})"  # `9,6` is one version, and `2022,2014` is two.
     r"(?:(?:also|still|an?|the|old|older|legacy|auch|noch) )*"
     r"(?!\d\d?\.0?[1-9]\d?\.20\d\d)"  # A date.
     r"(?P<version>(?>\d+(?:\.\d+)*)[gci]?(?: ?R[12])?)(?![\w%]|[-:]\d)"
+    r"(?! compat| functional)"  # The level of an older release.
     r"(?= (?P<next_word>\w+)|)"
 )
 """After a release that runs, what may be another version of it: ` (prod) and 11`, ` for the shop, 11`, `/2.7`."""
@@ -210,7 +211,7 @@ def _name_bare_versions(before: str, name: str, after: str, following: str, find
     names: list[str] = []
     while further := _FURTHER_VERSION.match(rest):
         further_name, rest = find_name(product + further["version"]), rest[further.end() :]
-        if not word_list("counted").isdisjoint(word_forms(further["next_word"] or "")):
+        if _is_count(further["version"], further["next_word"] or ""):
             continue
         if not further_name:
             # After a slash, the numbers before it are something else too, such as the date `11/12/2025`.
@@ -218,6 +219,16 @@ def _name_bare_versions(before: str, name: str, after: str, following: str, find
         if not _is_former("", further_name, rest):
             names.append(further_name)
     return names
+
+
+def _is_count(number: str, next_word: str) -> bool:
+    """Return whether a number counts or measures something. A year does not.
+
+    >>> _is_count("12", "cores"), _is_count("2012", "VMs"), _is_count("11", "legacy")
+    (True, False, False)
+    """
+    is_year = re.match(r"20\d\d", number) is not None
+    return not is_year and not word_list("counted").isdisjoint(word_forms(next_word))
 
 
 def _drop_version(name: str) -> str:
