@@ -7,6 +7,7 @@ import pytest
 
 from shipped import shipped_packs
 from supportable import Advisor
+from supportable.answer.output.json import answer_to_json
 from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is
 from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
@@ -106,6 +107,13 @@ def test_the_date_leads_and_the_rest_follows(question, status, first_line, below
 
     assert advice.answer.status == status and advice.question is None
     assert first_line in first and below in rest and "https://" in rest
+
+
+@pytest.mark.parametrize("question", ["Is RHEL 8.10 supported?", "When does SQL Server 2012 end?", "SQL Server 2012 on Windows 2012"])
+def test_json_keeps_the_keys_that_programs_read_even_if_they_are_empty(question):
+    answer = answer_to_json(ADVISOR.ask(question, **DAY).answer)
+
+    assert (answer["conditions"], answer["asked_about"]) == ([], "")
 
 
 def test_mainstream_support_does_not_outlast_a_service_pack():

@@ -42,6 +42,8 @@ def answer_to_json(answer: Answer) -> dict[str, Any]:
         "not_covered": list(answer.not_covered),
         "until": answer.until,
         "ends": answer.ends,
+        "conditions": list(answer.conditions),
+        "asked_about": answer.asked_about or "",
         **_optional_keys(answer),
     }
 
@@ -50,11 +52,9 @@ def _optional_keys(answer: Answer) -> dict[str, Any]:
     """Return the keys of an answer that are present only if they have a value."""
     optional = {
         "details": list(answer.details),
-        "conditions": list(answer.conditions),
         "acceptable": list(answer.typed_words.acceptable),
         "passages": [rule_to_json(rule) for rule in answer.passages],
         "more_rules": [rule_to_json(rule) for rule in answer.more_rules],
-        "asked_about": answer.asked_about,
         "only_rule": answer.only_rule,
         "silent": [_quotation(passage) for passage in answer.silent],
         "advice": [_quotation(advice) for advice in answer.advice],
