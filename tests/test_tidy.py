@@ -118,8 +118,8 @@ OUTER = {
     "evidence/readers": "__init__",
     "evidence/readers/naming": "names",
     "facts": "catalogue_extension renaming vocabulary",
-    "files": "archive arguments cache data_folder installation moved postgresql postgresql_pool processes save"
-    " settings temporary_folders text_lines",
+    "files": "archive arguments cache data_folder installation locking moved postgresql postgresql_pool processes"
+    " save settings temporary_folders text_lines",
     "fleet": "judging left_out on_spark rollout",
     "fleet/comparing": "mask_patterns over_time",
     "fleet/planning": "make",
@@ -239,6 +239,7 @@ def test_nothing_heavy_is_imported_to_check_a_deployment_file(tmp_path):
         "http",
         "asyncio",
         "difflib",
+        "filelock",
         "importlib.metadata",
     }
     assert loaded & heavy == set()

@@ -89,6 +89,9 @@ def install_wheel(work: Path) -> Path:
     for pattern in ("**/*.so", "**/*.pyd", "*.dist-info/direct_url.json", "*.dist-info/RECORD", "bin/*", "share/man/*/*"):
         for file in site.glob(pattern):
             file.unlink()
+    # Only `policy update` takes a lock.
+    for folder in site.glob("filelock*"):
+        shutil.rmtree(folder)
     for package in UNUSED_PACKAGES:
         shutil.rmtree(site / "supportable" / package)
     for package, modules in UNUSED_MODULES.items():

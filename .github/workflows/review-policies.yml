@@ -35,7 +35,7 @@ jobs:
       - name: Update releases and dates
         id: dates
         continue-on-error: true
-        run: supportable policy update --dates --into src/supportable/packs 2>&1 | tee "$RUNNER_TEMP/dates.txt"
+        run: supportable policy update --dates --full --into src/supportable/packs 2>&1 | tee "$RUNNER_TEMP/dates.txt"
 
       - name: Compare the documents
         run: |

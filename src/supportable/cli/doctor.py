@@ -53,7 +53,7 @@ def _check_core() -> tuple[list[str], bool]:
 
     lines = []
     healthy = True
-    for package in ("PyYAML", "Jinja2", "charset-normalizer"):
+    for package in ("PyYAML", "Jinja2", "charset-normalizer", "filelock"):
         try:
             lines.append(f"  {package} {version(package)}")
         except PackageNotFoundError:

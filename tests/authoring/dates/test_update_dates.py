@@ -106,7 +106,7 @@ def run(process, home):
 @pytest.fixture(scope="module")
 def report(run, address) -> str:
     """The output of the one command that installs `CHANGES`."""
-    done = run("policy", "update", "--dates", address)
+    done = run("policy", "update", "--dates", address, "--full")
     assert done.returncode == 0, done.stderr
     return done.stdout
 
@@ -306,12 +306,14 @@ def test_a_doubtful_source_changes_nothing(command, home, address, saved, source
 def test_a_doubtful_product_is_held_back_and_the_others_are_installed(run, saved, own_cache, tmp_path):
     """The exit code still fails, so that a scheduled job gets attention."""
     doubtful = {"ubuntu": [release("16.04", "2099-01-01"), release("40.04", "2045-01-01")]}
-    done = run("policy", "update", "--dates", saved(reply(CHANGES | doubtful)), SUPPORTABLE_DATES=str(tmp_path / "dates.json"), **own_cache)
+    source = saved(reply(CHANGES | doubtful))
+    done = run("policy", "update", "--dates", source, "--full", SUPPORTABLE_DATES=str(tmp_path / "dates.json"), **own_cache)
     installed = (tmp_path / "dates.json").read_text()
 
     assert done.returncode == 1 and "Ubuntu were held back" in done.stderr and "--yes" in done.stderr
-    assert "PostgreSQL 39" in done.stdout and "2041-11-13" in installed
-    assert "Ubuntu" not in done.stdout and "ubuntu" not in installed
+    held_back, _, updated = done.stdout.partition("\n\n")
+    assert "PostgreSQL 39" in updated and "2041-11-13" in installed
+    assert "Ubuntu 16.04" in held_back and "Ubuntu" not in updated and "ubuntu" not in installed
 
 
 @pytest.mark.sampled(one_in=3)

@@ -31,7 +31,8 @@ def install(tmp_path, monkeypatch):
 
     def of(products, made=NOW, confirmed=False):
         (tmp_path / "reply.json").write_bytes(reply(products, made))
-        outcome = install_dates(read_source(str(tmp_path / "reply.json")), tmp_path / "dates.json", (), today=TODAY, confirmed=confirmed)
+        data = read_source(str(tmp_path / "reply.json"))
+        outcome = install_dates(data, tmp_path / "dates.json", (), today=TODAY, confirmed=confirmed, full=True)
         renewed = read_renewed_programs(read_replacements(tmp_path / "dates.json"))
         return outcome, {name: {cycle.name: cycle for cycle in life_cycle.cycles} for name, life_cycle in renewed.items()}
 

@@ -17,6 +17,7 @@ from supportable.errors import ErrorDetail, PackError, Place, SupportableError, 
 from supportable.evidence.archives.members import LoadedFile
 from supportable.evidence.opening.walking import open_bundle
 from supportable.facts.dates import next_date
+from supportable.files.locking import lock_for_update
 from supportable.formatting.words import counted
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.folders.pack_files import PACK_PARTS, SHIPPED, FileContents, advise_upgrade, revision_in, revision_of
@@ -35,7 +36,13 @@ PackFiles = Mapping[str, bytes]
 
 def update_packs(source: Path, folder: Path, *, today: str, signed_by: str = "") -> str:
     """Install the packs of `source` that are newer than those in use, and return what changed; `signed_by` is the key that verified it."""
-    offered, installed = packs_in(source), readable_folder(folder)
+    offered = packs_in(source)
+    with lock_for_update(folder):
+        return _install_newer(offered, folder, today=today, signed_by=signed_by)
+
+
+def _install_newer(offered: Mapping[str, PackFiles], folder: Path, *, today: str, signed_by: str) -> str:
+    installed = readable_folder(folder)
     newer = {name: files for name, files in offered.items() if _is_newer(installed / name, files, today=today, signed=bool(signed_by))}
     packs_in_use = {name: _load_pack_in_use(installed / name) for name in newer}
     loaded = checked_packs(newer, today=today)
@@ -105,11 +112,12 @@ def undo_updates(folder: Path) -> str:
         return "no updates are installed; the built-in packs are in use\n"
     names = sorted(pack.parent.name for pack in installed.glob("*/pack.yaml"))
     try:
-        for leftover in filter(Path.exists, (backup_path(folder), folder)):
-            # Renamed first, so that an interruption leaves no pack without some of its rules.
-            to_remove = folder.with_name(f".{folder.name}.removed")
-            shutil.rmtree(to_remove, ignore_errors=True)
-            shutil.rmtree(leftover.rename(to_remove))
+        with lock_for_update(folder):
+            for leftover in filter(Path.exists, (backup_path(folder), folder)):
+                # Renamed first, so that an interruption leaves no pack without some of its rules.
+                to_remove = folder.with_name(f".{folder.name}.removed")
+                shutil.rmtree(to_remove, ignore_errors=True)
+                shutil.rmtree(leftover.rename(to_remove))
     except OSError as error:
         raise SupportableError(f"`{folder}` cannot be removed: {reason_of(error)}", hint="remove it by hand") from None
     return f"removed {', '.join(names) or 'an empty folder'}; the built-in packs are in use\n"

@@ -2,7 +2,7 @@
 
 A pack (a folder of rules) has its dates in vocabulary files. `merge_source` computes each such file anew, as a `DateUpdate`.
 `install_dates` saves these in one file of the user's, which is laid over the packs when they load; `undo_dates` removes that file.
-`write_dates` edits the packs themselves. Nothing is written unless all packs load with the new dates.
+`write_dates` edits the packs themselves. Nothing is written unless all packs load with the new dates. Updates take turns.
 
 The cycles of the common programs, which have no pack, are renewed with them.
 """
@@ -24,7 +24,7 @@ from supportable.authoring.dates.build_files import BUILDS_KEY, merge_builds
 from supportable.authoring.dates.build_sources import SourceBuild
 from supportable.authoring.dates.merging import Difference, DifferenceKind, ProductMerge
 from supportable.authoring.dates.programs import list_differences, list_missing
-from supportable.authoring.dates.report import build_lines, describe_difference, difference_lines
+from supportable.authoring.dates.report import WHY_HELD_BACK, describe_difference, held_back_lines, list_sections, name_some
 from supportable.authoring.dates.source import SourceData
 from supportable.authoring.importing.life_cycle_products import DATED_PRODUCTS
 from supportable.authoring.sources.pack_heads import with_next_revision
@@ -32,6 +32,7 @@ from supportable.errors import SupportableError, UsageError, reason_of
 from supportable.facts.dates import next_date
 from supportable.files.cache import PACKAGE, fingerprint
 from supportable.files.decoding import decode
+from supportable.files.locking import lock_for_update
 from supportable.files.save import save_files
 from supportable.formatting.words import counted, day_in_words, joined
 from supportable.policy.folders.date_overrides import Override, read_overrides
@@ -83,55 +84,62 @@ class UpdateOutcome(NamedTuple):
     error: SupportableError | None = None
 
 
-def install_dates(data: SourceData, file: Path, updates: Sequence[Path], *, today: str, confirmed: bool) -> UpdateOutcome:
-    """Install dates in `file` for the built-in packs and their `updates`, and return what changed."""
-    installed = read_replacements(file)
-    renewed = read_renewed_programs(installed)
-    programs = {**shipped_table().life_cycles, **renewed}
-    update = merge_source(data, pack_folders(tuple(updates)), apply_corrections(installed), programs, today=today, confirmed=confirmed)
-    if renewed := renewed | update.programs:
-        update.replacements.append(DateUpdate(PROGRAMS, "", {PROGRAMS: write_life_cycles(renewed)}))
-    lines = _report(update, data)
-    if tuple(update.replacements) != installed:
-        _check_loading(update.replacements, updates, today)
-        _save({file: serialise_updates(update.replacements)})
+def install_dates(
+    data: SourceData, file: Path, updates: Sequence[Path], *, today: str, confirmed: bool, full: bool = False
+) -> UpdateOutcome:
+    """Install dates in `file` for the built-in packs and their `updates`, and return what changed: with `full`, each change."""
+    with lock_for_update(file):
+        installed = read_replacements(file)
+        renewed = read_renewed_programs(installed)
+        programs = {**shipped_table().life_cycles, **renewed}
+        update = merge_source(data, pack_folders(tuple(updates)), apply_corrections(installed), programs, today=today, confirmed=confirmed)
+        if renewed := renewed | update.programs:
+            update.replacements.append(DateUpdate(PROGRAMS, "", {PROGRAMS: write_life_cycles(renewed)}))
+        if tuple(update.replacements) != installed:
+            _check_loading(update.replacements, updates, today)
+            _save({file: serialise_updates(update.replacements)})
+    lines = _report(update, data, full=full)
     if update.replacements:
         lines.append("These dates are not signed. Answers that rely on them say so in their footer.")
         lines.append("`supportable policy update --dates --undo` restores the dates of the packs.")
-    return UpdateOutcome("\n".join(lines) + "\n", _explain_doubts(update, "the other products were updated"))
+    return UpdateOutcome("\n".join(lines) + "\n", _explain_doubts(update))
 
 
-def write_dates(data: SourceData, target: Path, *, today: str, confirmed: bool) -> UpdateOutcome:
+def write_dates(data: SourceData, target: Path, *, today: str, confirmed: bool, full: bool = False) -> UpdateOutcome:
     """Write dates into a pack or a folder of packs, advance the revisions of those that changed, and return what changed."""
     folders = {folder.name: folder for folder in pack_folders_in([target.resolve()])}
     # Beside the built-in packs of a checkout are the cycles of the programs.
     cycles_file = target.resolve().parent / DATA.relative_to(PACKAGE) / "cycles.yaml"
-    programs = read_life_cycles(cycles_file.read_text(encoding="utf-8")) if cycles_file.is_file() else {}
-    update = merge_source(data, list(folders.values()), (), programs, today=today, confirmed=confirmed)
-    _check_loading(update.replacements, list(folders.values()), today)
-    changed = set()
-    texts: dict[Path, str] = {}
-    for replacement in update.replacements:
-        folder = folders[replacement.file.partition("/")[0]]
-        changed.add(folder)
-        texts |= {folder.parent / name: text for name, text in replacement.texts.items()}
-    for folder in changed:
-        head = folder / "pack.yaml"
-        texts[head] = with_next_revision(decode(head.read_bytes()), today)
-    lines = [*_report(update, data), f"Wrote {counted(len(changed), 'pack')} in {target}."]
+    # The lock is inside the target, because the folder above it may be somebody else's.
+    with lock_for_update(target / "dates"):
+        programs = read_life_cycles(cycles_file.read_text(encoding="utf-8")) if cycles_file.is_file() else {}
+        update = merge_source(data, list(folders.values()), (), programs, today=today, confirmed=confirmed)
+        _check_loading(update.replacements, list(folders.values()), today)
+        changed = set()
+        texts: dict[Path, str] = {}
+        for replacement in update.replacements:
+            folder = folders[replacement.file.partition("/")[0]]
+            changed.add(folder)
+            texts |= {folder.parent / name: text for name, text in replacement.texts.items()}
+        for folder in changed:
+            head = folder / "pack.yaml"
+            texts[head] = with_next_revision(decode(head.read_bytes()), today)
+        if update.programs:
+            texts[cycles_file] = write_life_cycles(programs | update.programs)
+        _save(texts)
+    lines = [*_report(update, data, full=full), f"Wrote {counted(len(changed), 'pack')} in {target}."]
     if update.programs:
-        texts[cycles_file] = write_life_cycles(programs | update.programs)
         lines.append(f"Wrote the dates of {counted(len(update.programs), 'program')} to {cycles_file}.")
-    _save(texts)
-    return UpdateOutcome("\n".join(lines) + "\n", _explain_doubts(update, "the other products were updated"))
+    return UpdateOutcome("\n".join(lines) + "\n", _explain_doubts(update))
 
 
 def undo_dates(file: Path) -> str:
     """Remove the installed dates."""
-    try:
-        file.unlink()
-    except FileNotFoundError:
+    if not os.path.lexists(file):
         return "no dates are installed; those of the packs are in use\n"
+    try:
+        with lock_for_update(file):
+            file.unlink(missing_ok=True)
     except OSError as error:
         raise SupportableError(f"`{file}` cannot be removed: {reason_of(error)}", hint="remove it by hand") from None
     return "removed the installed dates; those of the packs are in use\n"
@@ -265,7 +273,7 @@ def _new_rules(pack: str, rules: Mapping[str, str], differences: Sequence[Differ
 
 
 def _check_acceptable(update: DatesUpdate, day: str) -> None:
-    if not update.updated and (error := _explain_doubts(update, "nothing was changed")):
+    if not update.updated and (error := _explain_doubts(update)):
         raise error
     if update.newer_here and not update.updated:
         raise SupportableError(f"the source, of {day_in_words(day)}, is older than the dates in use", hint="nothing was changed")
@@ -273,13 +281,17 @@ def _check_acceptable(update: DatesUpdate, day: str) -> None:
         raise UsageError("no pack takes its dates from a product in the source", hint="its vocabulary needs `dates_from`")
 
 
-def _explain_doubts(update: DatesUpdate, result: str) -> SupportableError | None:
+def _explain_doubts(update: DatesUpdate) -> SupportableError | None:
     if not update.doubts:
         return None
     products = joined(list(dict.fromkeys(doubt.product.title for doubt in update.doubts)))
+    message = f"the dates of {products} were held back"
+    advice = "compare the dates with the vendor's pages, and add `--yes` to accept them"
+    if update.updated:
+        return SupportableError(message, hint=f"{advice}; the other products were updated")
+    # There is no report that would list them.
     doubts = "; ".join(map(describe_difference, update.doubts))
-    message = f"the dates of {products} were held back, because the source revives an ended release or removes an end date: {doubts}"
-    return SupportableError(message, hint=f"compare this with the vendor's pages, and add `--yes` to accept it; {result}")
+    return SupportableError(f"{message}, because {WHY_HELD_BACK}: {doubts}", hint=f"{advice}; nothing was changed")
 
 
 def _check_loading(replacements: Sequence[DateUpdate], packs: Sequence[Path], today: str) -> None:
@@ -296,15 +308,21 @@ def _check_loading(replacements: Sequence[DateUpdate], packs: Sequence[Path], to
         raise SupportableError(f"the packs do not load with these dates: {reason}", hint=hint)
 
 
-def _report(update: DatesUpdate, data: SourceData) -> list[str]:
-    lines = [*difference_lines(update.differences), *build_lines(update.new_builds)]
+def _report(update: DatesUpdate, data: SourceData, *, full: bool) -> list[str]:
+    lines = held_back_lines(update.doubts)
+    sections = list_sections(update.differences, update.new_builds)
+    if full:
+        lines += [line for section in sections for line in section.lines]
     changes = len(update.new_builds) + sum(difference.kind in _CHANGES for difference in update.differences)
     products = counted(len(update.updated or update.with_builds), "product")
     lines.append(f"Compared {products} with {data.name} ({data.revision}): {counted(changes, 'change') if changes else 'no changes'}.")
-    if update.newer_here:
-        lines.append(f"Skipped, because the dates in use are newer: {', '.join(update.newer_here)}.")
-    if update.not_in_source:
-        lines.append(f"Not in the source: {', '.join(update.not_in_source)}.")
+    if not full:
+        lines += [f"  {section.summary}" for section in sections]
+    for reason, titles in (("Skipped, because the dates in use are newer", update.newer_here), ("Not in the source", update.not_in_source)):
+        if titles:
+            lines.append(f"{reason}: {joined(titles) if full else name_some(titles)}.")
+    if sections and not full:
+        lines.append("With `--full`, an update lists each release and date.")
     return lines
 
 

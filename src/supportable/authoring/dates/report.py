@@ -3,18 +3,22 @@
     Changed dates
       Debian 12, end of support: 11 July 2026 (was 10 June 2026)
 
+Without `--full`, each such section is one line: `Changed dates (1): Debian`.
 An override is a date of ours that is kept on purpose; its line is followed by its source.
 """
 
+from collections import Counter
 from collections.abc import Sequence
+from typing import NamedTuple
 
 from supportable.authoring.dates.build_sources import TITLES, SourceBuild
 from supportable.authoring.dates.merging import Difference, DifferenceKind
 from supportable.facts.builds import dotted
-from supportable.formatting.words import day_in_words
+from supportable.formatting.words import day_in_words, joined, shortened
 from supportable.policy.tables.release_dates import OUT
 from supportable.program_dates.records import ENDED_WITHOUT_DATE
 
+WHY_HELD_BACK = "the source revives an ended release or removes an end date"
 _HEADINGS = {
     DifferenceKind.NEW: "New releases",
     DifferenceKind.MOVED: "Changed dates",
@@ -30,23 +34,48 @@ _HEADINGS = {
 _DATES = {OUT: "release date", "extended": "end of extended support", "mainstream": "end of mainstream support"}
 
 
-def difference_lines(differences: Sequence[Difference]) -> list[str]:
-    """Return a section for each kind of difference."""
-    lines = []
+class Section(NamedTuple):
+    """The differences of one kind. `products` has the title of the product of each item."""
+
+    heading: str
+    items: Sequence[str]
+    products: Sequence[str] = ()
+
+    @property
+    def lines(self) -> list[str]:
+        return [self.heading, *(f"  {item}" for item in self.items), ""]
+
+    @property
+    def summary(self) -> str:
+        """One line, which names the products with the most differences."""
+        titles = [title for title, _ in Counter(self.products).most_common()]
+        return f"{self.heading} ({len(self.items)}): {name_some(titles)}"
+
+
+def held_back_lines(doubts: Sequence[Difference]) -> list[str]:
+    """Return the section that opens the report, also its summary."""
+    return Section(f"Held back, because {WHY_HELD_BACK}", list(map(describe_difference, doubts))).lines if doubts else []
+
+
+def list_sections(differences: Sequence[Difference], new_builds: Sequence[SourceBuild]) -> list[Section]:
+    """Return a section for each kind of difference that occurs, and one for new builds."""
+    sections = []
     for kind, heading in _HEADINGS.items():
-        items = [f"  {describe_difference(difference)}" for difference in differences if difference.kind is kind]
-        if items:
-            lines += [heading, *items, ""]
-    return lines
+        of_kind = [difference for difference in differences if difference.kind is kind]
+        sections.append(Section(heading, list(map(describe_difference, of_kind)), [difference.product.title for difference in of_kind]))
+    sections.append(Section("New builds", list(map(_describe_build, new_builds)), [TITLES[build.product] for build in new_builds]))
+    return [section for section in sections if section.items]
 
 
-def build_lines(added: Sequence[SourceBuild]) -> list[str]:
-    """Return the section for new builds."""
-    items = []
-    for product, _, build in added:
-        details = [build.update or "update not named", day_in_words(build.released_on) if build.released_on else "no date"]
-        items.append(f"  {TITLES[product]} {dotted(build.numbers)}: {', '.join(details)}")
-    return ["New builds", *items, ""] if items else []
+def name_some(titles: Sequence[str]) -> str:
+    """Return the first few products, and the number of the others."""
+    return joined(shortened(titles, 3, spare=1))
+
+
+def _describe_build(source_build: SourceBuild) -> str:
+    product, _, build = source_build
+    day = day_in_words(build.released_on) if build.released_on else "no date"
+    return f"{TITLES[product]} {dotted(build.numbers)}: {build.update or 'update not named'}, {day}"
 
 
 def describe_difference(difference: Difference) -> str:

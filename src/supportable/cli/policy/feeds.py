@@ -33,6 +33,7 @@ def _update_arguments(parser: argparse.ArgumentParser) -> None:
     dates = "install current releases and dates; SOURCE is endoflife.date's API (the default), a saved reply, or a clone"
     parser.add_argument("--dates", action="store_true", help=dates)
     parser.add_argument("--yes", action="store_true", help="with --dates: accept that an ended release is revived or an end is removed")
+    parser.add_argument("--full", action="store_true", help="with --dates: list each release and date instead of a summary")
     parser.add_argument("--into", metavar="DIR", help="with --dates: write them into this pack or folder of packs instead")
 
 
@@ -45,13 +46,14 @@ def _update_dates(options: argparse.Namespace) -> UpdateOutcome:
         raise UsageError("these options cannot be combined", hint="write `policy update --dates [SOURCE]`, or `--dates --undo` alone")
     source = DEFAULT_SOURCE if options.file is None else options.file
     if options.into:
-        return write_dates(read_source(source), Path(options.into), today=today(), confirmed=options.yes)
+        return write_dates(read_source(source), Path(options.into), today=today(), confirmed=options.yes, full=options.full)
     file = dates_file(os.environ)
     if file is None:
         raise UsageError("there is no place for updates", hint="set SUPPORTABLE_PACKS to a folder, or SUPPORTABLE_DATES to a file")
     if options.undo:
         return UpdateOutcome(undo_dates(file))
-    return install_dates(read_source(source), file, updated_packs(updates_folder(os.environ)), today=today(), confirmed=options.yes)
+    updates = updated_packs(updates_folder(os.environ))
+    return install_dates(read_source(source), file, updates, today=today(), confirmed=options.yes, full=options.full)
 
 
 def _update(options: argparse.Namespace) -> int:
@@ -64,8 +66,8 @@ def _update(options: argparse.Namespace) -> int:
         if outcome.error:
             raise outcome.error
         return MET
-    if options.yes or options.into:
-        raise UsageError("`--yes` and `--into` need `--dates`", hint="write `policy update --dates [SOURCE]`")
+    if options.yes or options.into or options.full:
+        raise UsageError("`--yes`, `--full` and `--into` need `--dates`", hint="write `policy update --dates [SOURCE]`")
     dates = dates_file(os.environ)
     folder = updates_folder(os.environ)
     if folder is None:
