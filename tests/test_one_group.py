@@ -48,7 +48,7 @@ def assert_is_a_record(report: str) -> None:
     page = Page(report)
     assert page.mismatched == [] and page.count("a") > 0 and "a" not in {tag for tag, _ in page.besides_links}
     assert f"supportable {version('supportable')}" in page.text
-    assert "end dates last updated" in page.text and "not a statement by the vendors" in page.text
+    assert "End dates last updated" in page.text and "not a statement by the vendors" in page.text
 
 
 @pytest.fixture(scope="module")

@@ -88,7 +88,8 @@ def test_the_dates_of_minor_releases_have_their_own_age():
     minor, major = (ADVISOR.check({"os": name, "nodes": ["a"]}, as_of=DAY).answer for name in ("RHEL 9.8", "RHEL 7.9"))
 
     def renewed(answer, day):
-        return answer._replace(policy_data=answer.policy_data._replace(dates_as_of=day))
+        life_cycles = frozenset(life_cycle._replace(as_of=day) for life_cycle in answer.policy_data.life_cycles)
+        return answer._replace(policy_data=answer.policy_data._replace(life_cycles=life_cycles))
 
     assert f"(minor releases: {day_in_words(DOCUMENTS['rhel-roadmap'].current_on)})." in describe_closing(renewed(minor, LATE))
     assert "minor releases" not in describe_closing(renewed(major, LATE))

@@ -5,6 +5,7 @@ from fractions import Fraction
 from hypothesis import strategies as st
 
 from judgements import HOSTILE
+from supportable.answer.answer import PolicyDataAge
 from supportable.errors import Place
 from supportable.fleet.inventory.report import DuplicateKey, InventoryReport, SkippedRow, UnknownName
 from supportable.fleet.results import (
@@ -346,5 +347,5 @@ def diffs(draw) -> FleetDiff:
         changes = tuple(AttributedChange(move, draw(shares_of(move.deployments))) for move in moves)
         because = draw(st.dictionaries(st.sampled_from(LEVEL_CHANGE_KINDS), reasons_of, max_size=3))
         issuers.append(IssuerDiff(issuer, draw(some_levels), draw(some_levels), changes, because))
-    side = st.builds(DiffSide, names, names, st.just("2026-11-25"), st.just("2026-11-25"))
+    side = st.builds(DiffSide, names, names, st.just("2026-11-25"), st.just("2026-11-25"), policy_data=st.just(PolicyDataAge()))
     return FleetDiff(draw(side), draw(side), tuple(issuers), (REPORT,), draw(st.dictionaries(names, names)))

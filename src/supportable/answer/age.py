@@ -1,13 +1,17 @@
 """Says how old the end dates are. Their age is that of their sources, not of the day on which a copy was read."""
 
+from collections.abc import Iterable, Set
 from functools import cache
+from itertools import groupby
 
+from supportable.answer.answer import LifeCycleAge, PolicyDataAge
 from supportable.facts.dates import add_days
-from supportable.formatting.words import day_in_words
+from supportable.formatting.words import day_in_words, joined, shortened
 from supportable.policy.tables.release_dates import source_dates
 
 STALE_AFTER_DAYS = 183
 UPDATE_DATES = "Run `supportable policy update --dates`."
+_NAMED_MAX = 3
 
 
 @cache
@@ -30,12 +34,42 @@ def installed_life_cycles_date() -> str:
     return min(source_dates().values(), default="")
 
 
-def describe_dates_age(dates_as_of: str, minor_dates_as_of: str = "") -> str:
-    """Return the sentence that closes an answer; empty if no life cycle has a date. Minor releases are named if their month differs."""
-    if dates_as_of and minor_dates_as_of and dates_as_of[:7] != minor_dates_as_of[:7]:
-        return f"End dates last updated {day_in_words(dates_as_of)} (minor releases: {day_in_words(minor_dates_as_of)})."
-    day = dates_as_of or minor_dates_as_of
-    return f"End dates last updated {day_in_words(day)}." if day else ""
+def join_life_cycles(ages: Iterable[PolicyDataAge]) -> PolicyDataAge:
+    """Return the age of the end dates of several systems."""
+    distinct = set(ages)
+    life_cycles = frozenset(life_cycle for age in distinct for life_cycle in age.life_cycles)
+    minor_days = [age.minor_dates_as_of for age in distinct if age.minor_dates_as_of]
+    return PolicyDataAge(life_cycles=life_cycles, minor_dates_as_of=min(minor_days, default=""))
+
+
+def describe_dates_age(age: PolicyDataAge) -> str:
+    """Return the sentence that closes a report; empty if no life cycle has a date. Those from an earlier month are named.
+
+    >>> life_cycles = {LifeCycleAge("2027-01-02", "SLES 15", True), LifeCycleAge("2026-10-05", "SAP HANA 2.0", False)}
+    >>> describe_dates_age(PolicyDataAge(life_cycles=frozenset(life_cycles)))
+    'End dates last updated 2 January 2027 (SAP HANA 2.0: 5 October 2026).'
+    """
+    if not age.life_cycles:
+        return f"End dates last updated {day_in_words(age.minor_dates_as_of)}." if age.minor_dates_as_of else ""
+    month = _find_last_update(age.life_cycles)[:7]
+    day = min(life_cycle.as_of for life_cycle in age.life_cycles if life_cycle.as_of >= month)
+    older = sorted(life_cycle for life_cycle in age.life_cycles if life_cycle.as_of < month)
+    exceptions = []
+    for older_day, of_day in groupby(older, lambda life_cycle: life_cycle.as_of):
+        names = list(dict.fromkeys(life_cycle.name for life_cycle in of_day))
+        exceptions.append(f"{joined(shortened(names, _NAMED_MAX, spare=1))}: {day_in_words(older_day)}")
+    exceptions = shortened(exceptions, _NAMED_MAX, spare=1)
+    if age.minor_dates_as_of and age.minor_dates_as_of[:7] != month:
+        exceptions.append(f"minor releases: {day_in_words(age.minor_dates_as_of)}")
+    brackets = f" ({'; '.join(exceptions)})" if exceptions else ""
+    return f"End dates last updated {day_in_words(day)}{brackets}."
+
+
+def _find_last_update(life_cycles: Set[LifeCycleAge]) -> str:
+    """Return the day that half of the renewable life cycles have reached. An update of Tomcat alone does not make a fleet current."""
+    renewable = [life_cycle for life_cycle in life_cycles if life_cycle.is_renewable]
+    days = sorted(life_cycle.as_of for life_cycle in renewable or life_cycles)
+    return days[len(days) // 2]
 
 
 def describe_stale_dates(dates_as_of: str) -> str:

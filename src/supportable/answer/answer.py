@@ -53,21 +53,37 @@ class TypedWords(NamedTuple):
         return tuple(item.words for item in self.not_checked if not item.accepted)
 
 
+class LifeCycleAge(NamedTuple):
+    """The last day on which the end dates of a release or product, such as `RHEL 9`, were known to be current."""
+
+    as_of: str
+    name: str
+    is_renewable: bool
+    """Whether `policy update --dates` renews them."""
+
+
 class PolicyDataAge(NamedTuple):
     """The age and origin of the rules and dates behind an answer."""
 
     read_on: str = ""
     """The last day on which any of the vendors' rules was read. They are at least that old."""
-    dates_as_of: str = ""
-    """The last day on which the life cycles of all the system's releases were known to be current."""
+    life_cycles: frozenset[LifeCycleAge] = frozenset()
     unsigned: tuple[str, ...] = ()
     """The packs that were installed by an unsigned update."""
     installed_dates: tuple[str, ...] = ()
     """The `unsigned` packs in which only the dates were replaced."""
     minor_dates_as_of: str = ""
     """When the dates of minor releases, which `policy update --dates` does not renew, were last current."""
-    renewable_as_of: str = ""
-    """Like `dates_as_of`, but only of the life cycles that `policy update --dates` renews."""
+
+    @property
+    def dates_as_of(self) -> str:
+        """The day of the least current life cycle; empty if there is none."""
+        return min((age.as_of for age in self.life_cycles), default="")
+
+    @property
+    def renewable_as_of(self) -> str:
+        """Like `dates_as_of`, but only of the life cycles that `policy update --dates` renews."""
+        return min((age.as_of for age in self.life_cycles if age.is_renewable), default="")
 
     @property
     def has_unsigned_rules(self) -> bool:

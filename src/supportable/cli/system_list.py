@@ -11,6 +11,8 @@ from pathlib import Path
 from typing import Any, NamedTuple
 from xml.etree.ElementTree import Element
 
+from supportable.answer.age import describe_dates_age, join_life_cycles
+from supportable.answer.answer import PolicyDataAge
 from supportable.answer.gate import GateResult, answer_meets
 from supportable.answer.judgement import Judgement
 from supportable.checking.check import check_reading
@@ -77,6 +79,7 @@ class SystemList:
         self._runs: list[dict[str, Any]] = []
         self._suites: list[Element] = []
         self._json_lines: list[str] = []
+        self._ages: set[PolicyDataAge] = set()
 
     def check(self, system_input: SystemInput, reading: Reading) -> None:
         """Add each system of a reading, and name its inventories, whose systems get no row."""
@@ -105,6 +108,8 @@ class SystemList:
         named_judgement = judgement._replace(deployment=judgement.deployment.with_name(name))
         row = make_row(judgement.answer)._replace(names=(name,)) if judgement.answer else None
         self.systems.append(CheckedSystem(files, result, one_line(named_judgement), row, describe_beyond_limits(judgement, result)))
+        if judgement.answer:
+            self._ages.add(judgement.answer.policy_data)
 
         path = files[0] if files else system_input.path
         if "sarif" in self._formats:
@@ -142,7 +147,8 @@ class SystemList:
         if form == "jsonl":
             return "".join(self._json_lines)
         if form == "markdown":
-            return markdown.render_rows(self._list_rows(), self._list_unanswered() + self.errors, self._query.as_of)
+            dates_age = describe_dates_age(join_life_cycles(self._ages))
+            return markdown.render_rows(self._list_rows(), self._list_unanswered() + self.errors, self._query.as_of, dates_age)
         return self.render_lines(colour=False) + "".join(f"{error}\n" for error in self.errors)
 
     def _list_rows(self) -> list[SystemRow]:

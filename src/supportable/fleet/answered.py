@@ -8,12 +8,13 @@ Note that a field `groups` holds such owners, not groups of urgency. Problems ar
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.answer.age import age_warnings
-from supportable.answer.answer import Answer
+from supportable.answer.age import age_warnings, describe_dates_age
+from supportable.answer.answer import Answer, PolicyDataAge
 from supportable.answer.groups import Group
 from supportable.answer.sources import AnswerSource
 from supportable.answer.status import LIMITED, NOT_COVERED, NOT_SUPPORTED, OPEN, SUPPORTED
 from supportable.fleet.statement import ListedSystem, Section
+from supportable.formatting.words import printable
 from supportable.report.system_rows import SystemRow
 
 STATUSES = (NOT_SUPPORTED, LIMITED, NOT_COVERED, OPEN, SUPPORTED)
@@ -214,14 +215,12 @@ class FleetAnswers(NamedTuple):
     """The number of deployments in each of the four groups."""
     sources: tuple[AnswerSource, ...] = ()
     """The documents behind the problems and the ends of support."""
-    dates_as_of: str = ""
-    """The date of the least current life cycle in the answers."""
+    policy_data: PolicyDataAge = PolicyDataAge()
+    """The age of the end dates in the answers."""
     urgency_by_owner: Mapping[str | None, Mapping[Group, int]] = {}
     """`urgency` for each value of the first label."""
     possible_ends: NameCounts = ()
     """When releases that were left open may end. These systems count as unknown."""
-    renewable_as_of: str = ""
-    """Like `dates_as_of`, but only of the life cycles that `policy update --dates` renews."""
     involved: frozenset[str] = frozenset()
     """The issuers that are involved in any answer."""
     unknown_only_for_software: int = 0
@@ -239,7 +238,12 @@ class FleetAnswers(NamedTuple):
 
 def life_cycle_warnings(answers: FleetAnswers | None, as_of: str) -> list[str]:
     """Return the warning of old life cycles, if one is due. Without answers, all installed life cycles count."""
-    return age_warnings(as_of, answers.renewable_as_of if answers else None)
+    return age_warnings(as_of, answers.policy_data.renewable_as_of if answers else None)
+
+
+def describe_age_of(answers: FleetAnswers | None) -> str:
+    """Return the sentence on the age of the end dates; empty without answers."""
+    return printable(describe_dates_age(answers.policy_data)) if answers else ""
 
 
 IN_SUPPORT, ENDED = "in-support", "ended"

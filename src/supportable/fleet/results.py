@@ -12,6 +12,7 @@ from fractions import Fraction
 from typing import Any, NamedTuple
 
 from supportable.answer import groups
+from supportable.answer.answer import PolicyDataAge
 from supportable.answer.gate import GateResult
 from supportable.answer.status import OPEN
 from supportable.fleet.answered import Actions, AnswerChange, EndOfSupport, FleetAnswers, ProblemCount
@@ -198,6 +199,7 @@ class DiffSide(NamedTuple):
     urgency: Mapping[groups.Group, int] | None = None
     """The number of systems in each group, if there are answers."""
     unknown_only_for_software: int = 0
+    policy_data: PolicyDataAge = PolicyDataAge()
 
 
 class FleetDiff(NamedTuple):

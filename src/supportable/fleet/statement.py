@@ -12,6 +12,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
+from supportable.answer.age import describe_dates_age, join_life_cycles
 from supportable.answer.answer import Answer
 from supportable.answer.caveats import EndKind
 from supportable.answer.endings import list_system_ends
@@ -121,6 +122,11 @@ def count_listed(systems: Sequence[ListedSystem]) -> Counter[Section]:
     answers = {id(system.answer): system.answer for system in systems}
     counts = Counter(id(system.answer) for system in systems)
     return count_first_ends((answers[key], count) for key, count in counts.items())
+
+
+def describe_age_of_listed(systems: Sequence[ListedSystem]) -> str:
+    """Return the sentence on the age of their end dates."""
+    return describe_dates_age(join_life_cycles(system.answer.policy_data for system in systems))
 
 
 def write_headline_of(systems: Sequence[ListedSystem], *, is_partial: bool = False) -> str:

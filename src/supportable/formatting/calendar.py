@@ -43,6 +43,7 @@ class Calendar(NamedTuple):
     product: str
     domain: str
     stamp: str
+    description: str = ""
 
 
 def write_calendar(calendar: Calendar, events: Sequence[CalendarEntry], *, if_empty: CalendarEntry) -> str:
@@ -55,6 +56,8 @@ def write_calendar(calendar: Calendar, events: Sequence[CalendarEntry], *, if_em
     root.add("prodid", f"-//supportable//{calendar.product}//EN")
     root.add("version", "2.0")
     root.add("x-wr-calname", calendar.name)
+    if calendar.description:
+        root.add("x-wr-caldesc", calendar.description)
     for entry in events:
         event = icalendar.Event()
         _fill(event, entry, calendar)

@@ -5,6 +5,7 @@ The layout is in `page.html.jinja`. `scale` places a small drawing of the suppor
 
 from typing import NamedTuple
 
+from supportable.answer.age import describe_dates_age
 from supportable.answer.judgement import Judgement
 from supportable.answer.output.html_parts import ANSWER_NAMES
 from supportable.answer.output.servers import servers_of
@@ -32,6 +33,7 @@ def render(judgement: Judgement, full: bool = False) -> str:
         record=build_appendix(judgement, answer, content) if answer is not None else None,
         strict_title=STRICT_TITLE,
         asked=judgement.asked,
+        dates_age=describe_dates_age(answer.policy_data) if answer else "",
         scale=scale,
         few=UNFOLDED_MAX,
         servers=servers,

@@ -14,6 +14,7 @@ from functools import partial
 from typing import NamedTuple
 from xml.etree import ElementTree
 
+from supportable.answer.age import describe_dates_age
 from supportable.answer.answer import Answer
 from supportable.answer.gate import GateResult
 from supportable.answer.judgement import Judgement, list_unchecked_sources
@@ -245,14 +246,16 @@ def _explain_finding(finding: Finding) -> list[str]:
 
 
 def _list_notes(judgement: Judgement, unchecked: Sequence[tuple[str, str]]) -> list[str]:
-    """Return the notes of a suite: unread files, what was not checked, and the state of each waiver."""
+    """Return the notes of a suite: unread files, what was not checked, the state of each waiver, and the age of the dates."""
     lines = [f"not read: {unread.file}: {unread.reason}" for unread in judgement.unread]
     lines += [f"not checked: {what}: {reason}" for what, reason in unchecked]
     lines += [
         f"waiver {waiver.waiver.reference} for {waiver.waiver.clause}: {describe_waiver_status(waiver, judgement.verdicts)}"
         for waiver in judgement.waivers
     ]
-    return lines or ["all input files were read"]
+    dates_age = describe_dates_age(judgement.answer.policy_data) if judgement.answer else ""
+    lines = lines or ["all input files were read"]
+    return [*lines, dates_age] if dates_age else lines
 
 
 def _element(tag: str, **attributes: str) -> ElementTree.Element:

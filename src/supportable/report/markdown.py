@@ -59,7 +59,7 @@ def render(judgement: Judgement) -> str:
     return "\n".join(lines) + "\n"
 
 
-def render_rows(rows: Sequence[SystemRow], others: Sequence[str], as_of: str) -> str:
+def render_rows(rows: Sequence[SystemRow], others: Sequence[str], as_of: str, dates_age: str) -> str:
     """Return the report on several systems. `others` has a sentence for each that has no row."""
     lines = [f"# {counted(len(rows) + len(others), 'system')}, {day_in_words(as_of)}"]
     if rows:
@@ -68,6 +68,8 @@ def render_rows(rows: Sequence[SystemRow], others: Sequence[str], as_of: str) ->
             lines.append(f"| **{row.group.label}** | {_cell(code(printable(row.names[0])))} | {_cell(prose(printable(row.text)))} |")
     if others:
         lines += ["", *(f"- {prose(printable(text))}" for text in others)]
+    if dates_age:
+        lines += ["", prose(printable(dates_age))]
     return "\n".join(lines) + "\n"
 
 
@@ -223,8 +225,8 @@ def _write_answer(answer: Answer) -> Iterator[str]:
     if expiry := entries.describe_expiry(answer):
         yield f"- {prose(printable(expiry))}"
     yield from (f"- {prose(printable(sentence))}" for sentence in describe_evidence(answer))
-    if answer.policy_data.dates_as_of:
-        yield f"- {describe_dates_age(answer.policy_data.dates_as_of)}"
+    if age := describe_dates_age(answer.policy_data):
+        yield f"- {prose(printable(age))}"
     yield from (f"- {sentence}" for sentence in entries.describe_other_ages(answer))
     yield ""
 

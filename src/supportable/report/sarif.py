@@ -168,6 +168,7 @@ def _answer_summary(answer: Answer) -> dict[str, Any]:
         "conditions": answer.conditions,
         "stack": stack_to_json(answer),
         "not_judged": answer.not_judged,
+        "dates_as_of": answer.policy_data.dates_as_of,
     }
 
 

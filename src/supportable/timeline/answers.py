@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from functools import cached_property
 from typing import NamedTuple
 
-from supportable.answer.answer import Answer
+from supportable.answer.answer import Answer, PolicyDataAge
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.make import answer_of
 from supportable.answer.programs.end_days import list_end_days
@@ -47,6 +47,11 @@ class AnswerTimeline:
         """Each vendor's levels without assumptions."""
         timeline = make_timeline(self.reading.deployment, self._packs, self.scope, self.reading.waivers)
         return timeline._replace(read=self.reading.read, unread=self.reading.unread)
+
+    @property
+    def policy_data(self) -> PolicyDataAge:
+        """The age of the dates behind today's answer."""
+        return self.today.answer.policy_data if self.today.answer else PolicyDataAge()
 
     @property
     def is_covered(self) -> bool:

@@ -6,6 +6,7 @@ Colour is never the only cue. Style attributes are not used, because the page's 
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from supportable.answer.age import describe_dates_age
 from supportable.evidence.names import issuer_name
 from supportable.evidence.output.formatting import summarise_files_read
 from supportable.formatting.html import render_html_page
@@ -45,6 +46,7 @@ def render(over_time: AnswerTimeline, *, full: bool = False, past: bool = False)
         bars=bars,
         dates=describe_dates(over_time),
         footing=FOOTNOTE,
+        dates_age=describe_dates_age(over_time.policy_data),
         title=words.describe_heading(timeline),
         silent=words.describe_silent_vendors(timeline),
         picture=draw_issuer_chart,

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator
 
+from supportable.answer.age import describe_dates_age
 from supportable.evidence.names import issuer_name
 from supportable.formatting.calendar import Calendar, CalendarEntry, write_calendar
 from supportable.formatting.words import printable
@@ -22,7 +23,8 @@ def render(over_time: AnswerTimeline, *, full: bool = False) -> str:
     changes = _list_level_changes(over_time.strict) if full or not over_time.periods else _list_answer_changes(over_time)
     note = entry(scope.as_of, "no known changes", [f"The support status does not change in the requested period; {MAY_CHANGE}."])
     stamp = scope.known_on(scope.as_of)
-    calendar = Calendar(name=f"Support for {printable(name)}", product="timeline", domain="timeline.supportable", stamp=stamp)
+    age = printable(describe_dates_age(over_time.policy_data))
+    calendar = Calendar(f"Support for {printable(name)}", product="timeline", domain="timeline.supportable", stamp=stamp, description=age)
     return write_calendar(calendar, [entry(*change) for change in changes], if_empty=note)
 
 

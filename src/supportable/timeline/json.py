@@ -24,6 +24,7 @@ def render(over_time: AnswerTimeline) -> str:
         "deployment": timeline.deployment.name,
         "as_of": timeline.scope.as_of,
         "known": timeline.scope.known,
+        "dates_as_of": over_time.policy_data.dates_as_of,
         "from": timeline.scope.since,
         "until": timeline.scope.until,
         "answers": [_period(period) for period in over_time.periods],

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterator, Sequence
 
+from supportable.answer.age import describe_dates_age
 from supportable.answer.output.stack_text import stack_paragraph
 from supportable.answer.output.stack_words import describe_stack
 from supportable.evidence.names import issuer_name
@@ -28,11 +29,12 @@ def render(over_time: AnswerTimeline, width: int = 80, *, full: bool = False, pa
     for period in describe_periods(periods, over_time.scope.as_of):
         lines += ["", *wrap_lines(f"{period.days}{' (now)' if period.now else ''}: {period.status}", width, 0, 4)]
         lines += [line for text, _ in period.news for line in wrap_lines(f"- {text}", width, 2, 4)]
+    footnote = printable(f"{FOOTNOTE} {describe_dates_age(answer.policy_data)}".rstrip())
     if full:
-        return "\n".join([*lines, "", *wrap_lines(FOOTNOTE, width), "", _describe_vendor_levels(over_time.strict, width)])
+        return "\n".join([*lines, "", *wrap_lines(footnote, width), "", _describe_vendor_levels(over_time.strict, width)])
     past_hint = "`--past` for earlier periods, " * (periods[0].first != over_time.scope.since)
     more = f"Use {past_hint}`--full` for the rules, or `plan` for what to change."
-    return "\n".join([*lines, *_unread(over_time.reading.unread, width), "", *wrap_lines(f"{FOOTNOTE} {more}", width)]) + "\n"
+    return "\n".join([*lines, *_unread(over_time.reading.unread, width), "", *wrap_lines(f"{footnote} {more}", width)]) + "\n"
 
 
 def _unread(files: Sequence[UnreadFile], width: int) -> list[str]:

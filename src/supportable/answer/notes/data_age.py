@@ -1,15 +1,16 @@
 """Finds the age and the origin of the data that an answer uses."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
-from supportable.answer.answer import PolicyDataAge
+from supportable.answer.answer import LifeCycleAge, PolicyDataAge
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.newer_releases import numbered_life_cycles
 from supportable.answer.life_cycle.streams import roadmap_of
+from supportable.evidence.names import name_of
 from supportable.facts.catalogue import per_catalogue
 from supportable.facts.deployment import Deployment
-from supportable.facts.fact import ABSENT
+from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import HYPERVISOR_VERSION, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.scopes import fits
@@ -21,21 +22,15 @@ from supportable.upgrades.releases import releases_for
 
 def find_data_age(context: RuleContext, outcomes: Sequence[ClauseOutcome]) -> PolicyDataAge:
     """Return how old the rules and dates for a system are, and which of them are not signed."""
-    renewable, hand_written = _date_life_cycles(context.known, outcomes)
-    age = PolicyDataAge(
-        read_on=context.read_on,
-        dates_as_of=min(filter(None, renewable + hand_written), default=""),
-        renewable_as_of=min(renewable, default=""),
-        minor_dates_as_of=_date_minor_releases(context),
-    )
+    life_cycles = frozenset(life_cycle for life_cycle in _date_life_cycles(context.known, outcomes) if life_cycle.as_of)
+    age = PolicyDataAge(read_on=context.read_on, life_cycles=life_cycles, minor_dates_as_of=_date_minor_releases(context))
     return with_unsigned(age, context.unsigned)
 
 
 def join_data_ages(first: PolicyDataAge, second: PolicyDataAge) -> PolicyDataAge:
-    """Combine two records: the older dates of the life cycles, the unsigned packs of both, and all else from the first."""
+    """Combine two records: the life cycles and the unsigned packs of both, and all else from the first."""
     return first._replace(
-        dates_as_of=min(filter(None, (first.dates_as_of, second.dates_as_of)), default=""),
-        renewable_as_of=min(filter(None, (first.renewable_as_of, second.renewable_as_of)), default=""),
+        life_cycles=first.life_cycles | second.life_cycles,
         unsigned=tuple(dict.fromkeys((*first.unsigned, *second.unsigned))),
         installed_dates=tuple(dict.fromkeys((*first.installed_dates, *second.installed_dates))),
     )
@@ -68,9 +63,9 @@ def _list_dated_releases() -> set[tuple[str, object]]:
     return {(document, release.value) for release in dated_releases() for document in release.documents}
 
 
-def _date_life_cycles(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> tuple[list[str], list[str]]:
-    """Return the days on which the life cycles of a deployment were current: the imported ones, and those written by hand."""
-    releases: list[tuple[str, object]] = []
+def _date_life_cycles(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> Iterator[LifeCycleAge]:
+    """Yield the life cycles of a deployment: the imported ones, and those written by hand. The day is empty where it is not known."""
+    releases: list[tuple[str, Value | Absence]] = []
     for values in known.node_views():
         hosts = releases_for(HYPERVISOR_VERSION, values)
         if hosts and hosts.releases and (os_release := hosts.releases[-1].ships_with):
@@ -78,7 +73,16 @@ def _date_life_cycles(known: Deployment, outcomes: Sequence[ClauseOutcome]) -> t
             releases.append((OS_RELEASE, os_release))
             outcomes = [outcome for outcome in outcomes if HYPERVISOR_VERSION not in outcome.required]
         releases += [(field, values[field]) for field in (OS_RELEASE, WORKLOAD_RELEASE) if isinstance(values.get(field), str)]
-        stated_products = [product for product in numbered_life_cycles() if values.get(product.field, ABSENT) is not ABSENT]
-        releases += [(product.field, product.releases[-1].value) for product in stated_products if fits(product.when, values)]
-    imported = [source_dates()[release] for release in releases if release in source_dates()]
-    return imported, [outcome.written_dates_as_of for outcome in outcomes if outcome.gives_end_date]
+        for product in numbered_life_cycles():
+            if values.get(product.field, ABSENT) is not ABSENT and fits(product.when, values):
+                day = source_dates()[product.field, product.releases[-1].value]
+                yield LifeCycleAge(day, " ".join(product.name.replace("{release}", "").split()), is_renewable=True)
+    for release in set(releases):
+        yield LifeCycleAge(source_dates().get(release, ""), name_of(*release), is_renewable=True)
+    application = next((name_of(field, value) for field, value in releases if field == WORKLOAD_RELEASE), "")
+    for outcome in outcomes:
+        if outcome.gives_end_date:
+            is_of_application = application and WORKLOAD_RELEASE in outcome.fields
+            yield LifeCycleAge(
+                outcome.written_dates_as_of, application if is_of_application else outcome.document.title, is_renewable=False
+            )

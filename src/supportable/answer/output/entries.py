@@ -351,7 +351,7 @@ def merge_case_notes(notes: Sequence[ComponentNote]) -> Iterator[str]:
 def describe_dates(answer: Answer) -> list[str]:
     """Return the date and gaps of the evidence, the date of the life cycles, and any unsigned update."""
     sentences = list(describe_evidence(answer))
-    if dates := describe_dates_age(answer.policy_data.dates_as_of, answer.policy_data.minor_dates_as_of):
+    if dates := describe_dates_age(answer.policy_data):
         sentences.append(dates)
     if is_stale(answer.policy_data.renewable_as_of, answer.as_of):
         sentences.append(UPDATE_DATES)

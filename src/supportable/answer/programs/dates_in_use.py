@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from supportable.answer.answer import PolicyDataAge
+from supportable.answer.answer import LifeCycleAge, PolicyDataAge
 from supportable.answer.programs.judged import PROGRAM_DATES
 from supportable.facts.catalogue import per_catalogue
 from supportable.policy.folders.installed_dates import installed_dates
@@ -23,10 +23,13 @@ def table_in_use() -> ProgramTable:
 def find_program_data_age(product: ProgramProduct, end: EndOfSupport) -> PolicyDataAge:
     """Return how old a program's end date is, and whether it is signed. Only the vendors' shipped dates can be renewed."""
     if end.own_file or end.system:
-        return PolicyDataAge(dates_as_of=end.as_of)
+        name = product.title if end.own_file else f"{end.maintainer}'s packages"
+        life_cycles = [LifeCycleAge(end.as_of, name, is_renewable=False)] if end.as_of else []
+        return PolicyDataAge(life_cycles=frozenset(life_cycles))
     is_installed = not _find_renewed().keys().isdisjoint((product.id, *product.builds))
     unsigned = (PROGRAM_DATES,) if is_installed else ()
-    return PolicyDataAge(dates_as_of=end.as_of, renewable_as_of=end.as_of, unsigned=unsigned, installed_dates=unsigned)
+    life_cycle = LifeCycleAge(end.as_of, product.title, is_renewable=True)
+    return PolicyDataAge(life_cycles=frozenset([life_cycle]), unsigned=unsigned, installed_dates=unsigned)
 
 
 @cache

@@ -18,6 +18,7 @@ from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
+from supportable.answer.age import join_life_cycles
 from supportable.answer.answer import Answer
 from supportable.errors import UsageError, unknown_word
 from supportable.facts.contracts import CONTRACTS
@@ -229,6 +230,7 @@ def _with_answers(result: results.FleetDiff, before: AnswerCollector, after: Ans
 
 
 def _count_groups(side: results.DiffSide, answers: Mapping[str, Answer]) -> results.DiffSide:
+    side = side._replace(policy_data=join_life_cycles(answer.policy_data for answer in answers.values()))
     undated = sum(answer.certainty.is_unknown_only_for_software for answer in answers.values())
     return side._replace(urgency=Counter(answer.group for answer in answers.values()), unknown_only_for_software=undated)
 

@@ -7,10 +7,11 @@ A row's *key* names its deployment. Its *label* is the value of the column by wh
 """
 
 from collections import Counter
-from collections.abc import Callable, Container, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Iterator, Sequence
 from contextlib import closing
 from typing import Any
 
+from supportable.answer.age import join_life_cycles
 from supportable.answer.answer import Answer
 from supportable.answer.groups import URGENT
 from supportable.answer.output.notes import describe_undated
@@ -249,8 +250,7 @@ class AnswerCollector:
             first_ends=count_first_ends((answer, group.labels.total()) for answer, group in self.list_configurations()),
             listed=tuple(self.list_answered()) if listed_systems and self._needs_rows else (),
             sources=documents_of(rules, (compiled.pack for compiled in self._packs)),
-            dates_as_of=_earliest(answer.policy_data.dates_as_of for answer in answers),
-            renewable_as_of=_earliest(answer.policy_data.renewable_as_of for answer in answers),
+            policy_data=join_life_cycles(answer.policy_data for answer in answers),
             label=self._label_column.removesuffix(LABEL_SUFFIX),
             involved=frozenset(issuer for answer in answers for issuer in answer.involved),
         )
@@ -285,11 +285,6 @@ class AnswerCollector:
         cause = capitalised(describe_undated([name for name, _ in rank_counts(programs)]))
         pairs = zip(rows, self.answers(), strict=True)
         return [row._replace(cause=cause) if answer.certainty.is_unknown_only_for_software else row for row, answer in pairs]
-
-
-def _earliest(days: Iterable[str]) -> str:
-    """Return the earliest of the ISO dates that are not empty, or an empty text."""
-    return min(filter(None, days), default="")
 
 
 def _count_machines(batch: Any) -> list[int]:

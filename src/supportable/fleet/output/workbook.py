@@ -14,7 +14,7 @@ from datetime import date, datetime
 from functools import lru_cache
 from importlib.util import find_spec
 from pathlib import Path
-from textwrap import wrap
+from textwrap import shorten, wrap
 from typing import Any, NamedTuple
 from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
@@ -30,6 +30,7 @@ from supportable.fleet.statement import (
     Section,
     StatementRow,
     count_listed,
+    describe_age_of_listed,
     list_statement,
     write_headline_of,
 )
@@ -51,6 +52,8 @@ _COLUMNS_OF_SUMMARY = {"Status": 60, "Systems": 11, "Rows of the statement": 24}
 _EXCEPTIONS = {"Accepted risks and waivers": 50}
 _CHECKLIST = {"Checklist": 130}
 _LABEL_WIDTH = 18
+_FOOTER_MAX = 250
+"""Excel allows 255 characters, with the codes for their place."""
 _HEADER, _TEXT, _DATE = "Header", "Text", "Day"
 """The names of cell styles. Each group also has a style, named by its label."""
 _FILLS = {"unsupported": "F8CBCB", "limited": "FFE9A8", "open": "D6E0F0", "full": "CDEBD0"}
@@ -158,10 +161,14 @@ def _write(sheets: Sheets, as_of: str, path: Path) -> None:
             _add_sheet(book, "Budget", _COLUMNS_OF_BUDGET, map(_list_contents_of_budget, sheets.budget), len(sheets.budget))
         statement = list_statement(sheets.listed)
         _add_statement(book, statement)
-        summary = list(_list_summary(sheets.listed, statement, f"{title}: {headline}"))
+        dates_age = printable(describe_age_of_listed(sheets.listed))
+        summary = list(_list_summary(sheets.listed, statement, f"{title}: {headline}", dates_age))
         _add_sheet(book, "Summary", _COLUMNS_OF_SUMMARY, summary, len(summary))
         for sheet in book.worksheets[1:]:
             sheet.oddHeader.left.text = f"{sheet.title}: {title[0].lower()}{title[1:]}"
+        for sheet in book.worksheets:
+            # In a footer, `&` begins a code.
+            sheet.oddFooter.left.text = shorten(dates_age.replace("&", "&&"), _FOOTER_MAX)
         _save_without_times(book, path)
     except BaseException:
         for sheet in book.worksheets:
@@ -189,7 +196,9 @@ def _list_contents_of_budget(row: BudgetRow) -> list[_Content]:
     return [[row.quarter], [row.product], [row.target], row.systems, row.servers, [], row.which]
 
 
-def _list_summary(systems: Sequence[ListedSystem], statement: Sequence[StatementRow], headline: str) -> Iterator[list[_Content]]:
+def _list_summary(
+    systems: Sequence[ListedSystem], statement: Sequence[StatementRow], headline: str, dates_age: str
+) -> Iterator[list[_Content]]:
     """Yield the systems by group, and for each section of the statement the systems whose first end is there, and its rows."""
     groups = Counter(system.answer.group for system in systems)
     for group in Group:
@@ -197,7 +206,7 @@ def _list_summary(systems: Sequence[ListedSystem], statement: Sequence[Statement
     first_ends, rows = count_listed(systems), Counter(row.entry.section for row in statement)
     for section in Section:
         yield [[section], first_ends[section] if section in FIRST_ENDS else [], rows[section]]
-    yield [[headline, COUNTING_NOTE]]
+    yield [list(filter(None, (headline, COUNTING_NOTE, dates_age)))]
 
 
 def _choose_columns(sheets: Sheets) -> dict[str, int]:

@@ -7,6 +7,7 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from supportable.answer.age import describe_dates_age
 from supportable.answer.output.rule_text import painter
 from supportable.answer.output.stack_text import COLOURS
 from supportable.evidence.names import issuer_name
@@ -31,8 +32,12 @@ def render_diff(diff: FleetDiff, width: int = 80, full: bool = False, *, colour:
     if rows:
         lines += ["", *_render_table(rows if each else diff_words.shorten_rows(rows), width, each=each, colour=colour)]
     closing = list(diff_words.list_remarks(diff))
+    more = "Levels by vendor: `--full`." if each else "Every system, and levels by vendor: `--full`."
+    age = describe_dates_age(diff.after.policy_data)
     if not has_details:
-        closing.append("Levels by vendor: `--full`." if each else "Every system, and levels by vendor: `--full`.")
+        closing.append(f"{age} {more}".lstrip())
+    elif age:
+        closing.append(age)
     if closing:
         lines += ["", *wrap_paragraphs(closing, width)]
     if has_details:

@@ -15,10 +15,12 @@ from itertools import groupby
 from typing import Any
 from urllib.parse import urlsplit
 
+from supportable.answer.age import describe_dates_age
 from supportable.answer.groups import URGENT, Group, time_left
 from supportable.evidence.names import issuer_name
 from supportable.fleet import results, statement
 from supportable.fleet.advised import split_advice
+from supportable.fleet.answered import describe_age_of
 from supportable.fleet.engines.answers import LISTED_MAX
 from supportable.fleet.reports import diff_words, headline, summary, words
 from supportable.fleet.reports.pictures import curve
@@ -88,7 +90,7 @@ def render_check(result: results.FleetCheck) -> str:
         result,
         styles=["fleet/reports/summary.css.jinja"],
         tone=_choose_tone,
-        dates_as_of=answers.dates_as_of if answers else "",
+        dates_age=describe_age_of(answers),
         reports=(("", result.report),),
         summary=summary,
         by_cause=result.report.deployments > ROWS_MAX,
@@ -126,7 +128,7 @@ def render_statement(systems: Sequence[statement.ListedSystem], as_of: str, note
         to_attend=sorted(to_attend, key=lambda system: system.urgency),
         rows=statement.list_statement(systems),
         counts=statement.count_listed(systems),
-        dates_as_of=min(filter(None, (system.answer.policy_data.dates_as_of for system in systems)), default=""),
+        dates_age=statement.describe_age_of_listed(systems),
         reports=(),
         **_STATEMENT_VALUES,
     )
@@ -143,7 +145,7 @@ def render_forecast(result: results.FleetForecast) -> str:
         levels_shown=_levels_shown,
         reports=(("", result.report),),
         headline=opening,
-        dates_as_of=result.answers.dates_as_of if result.answers else "",
+        dates_age=describe_age_of(result.answers),
         beside=[*beside, *summary.describe_missing_data(result.report)],
         below=[*notes_with_advice, *headline.data_caveats(result.report)],
         falls=drops,
@@ -163,6 +165,7 @@ def render_diff(result: results.FleetDiff) -> str:
         beside=[*beside, *diff_words.list_remarks(result), *diff_words.describe_gate(result)],
         rows=diff_words.list_rows(result.systems, each=len(result.systems) <= LISTED_AT_MOST),
         reports=reports,
+        dates_age=describe_dates_age(result.after.policy_data),
         because=_clauses_by_kind,
         shares=_bar_of_causes,
         wholes=_larger_total,

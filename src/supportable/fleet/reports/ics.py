@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from supportable.evidence.names import issuer_name
 from supportable.facts.dates import add_days
+from supportable.fleet.answered import describe_age_of
 from supportable.fleet.reports.headline import describe_affected
 from supportable.fleet.reports.text import clause_words
 from supportable.fleet.reports.words import change_in_words, describe_kind, turn_words
@@ -32,7 +33,10 @@ def render_forecast(forecast: FleetForecast) -> str:
         summary=f"No support changes up to {day_in_words(forecast.until)}",
         description=f"No system in {inventory} changes its support level.",
     )
-    calendar = Calendar(name=f"Support dates for {inventory}", product="fleet forecast", domain="supportable", stamp=forecast.known)
+    age = describe_age_of(forecast.answers)
+    calendar = Calendar(
+        f"Support dates for {inventory}", product="fleet forecast", domain="supportable", stamp=forecast.known, description=age
+    )
     return write_calendar(calendar, events, if_empty=note)
 
 

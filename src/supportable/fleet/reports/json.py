@@ -69,7 +69,6 @@ def _answers(answers: FleetAnswers) -> dict[str, Any]:
     return {
         **status_counts_json(answers),
         "by_group": by_urgency,
-        "dates_as_of": answers.dates_as_of or None,
         "unknown_only_for_software": answers.unknown_only_for_software,
         "in_support": answers.in_support,
         "ended_unless_bought": answers.ended,
@@ -99,8 +98,8 @@ def counted_texts(texts: Iterable[tuple[str, int]]) -> list[dict[str, Any]]:
 
 
 def status_counts_json(answers: FleetAnswers) -> dict[str, Any]:
-    """Return the counts by status, and the number of deployments that are supported with conditions."""
-    return {"statuses": dict(answers.statuses), "conditional": answers.conditional}
+    """Return the counts by status, the number of deployments that are supported with conditions, and the age of the dates."""
+    return {"statuses": dict(answers.statuses), "conditional": answers.conditional, "dates_as_of": answers.policy_data.dates_as_of or None}
 
 
 def _problem(problem: ProblemCount) -> dict[str, Any]:
@@ -242,7 +241,8 @@ def _move(move: results.LevelChange) -> dict[str, Any]:
 
 def _side(side: results.DiffSide) -> dict[str, Any]:
     by_group = None if side.urgency is None else {group.value: side.urgency.get(group, 0) for group in Group}
-    return {"inventory": side.where, "packs": side.packs, "as_of": side.as_of, "known": side.known, "by_group": by_group}
+    days = {"as_of": side.as_of, "known": side.known, "dates_as_of": side.policy_data.dates_as_of or None}
+    return {"inventory": side.where, "packs": side.packs, **days, "by_group": by_group}
 
 
 def _shares(shares: results.Shares) -> dict[str, dict[str, Any]]:

@@ -1,7 +1,7 @@
 """Renders `fleet plan` as a self-contained HTML page, by passing the sentences of `plan_words.py` to `plan.html.jinja`."""
 
 from supportable.fleet.advised import split_advice
-from supportable.fleet.answered import life_cycle_warnings
+from supportable.fleet.answered import describe_age_of, life_cycle_warnings
 from supportable.fleet.planning.results import FleetPlan
 from supportable.fleet.reports import plan_words
 from supportable.formatting.charts import bar
@@ -42,7 +42,7 @@ def render(plan_result: FleetPlan) -> str:
         ],
         below=[*map(printable, notes_with_advice), *plan_result.report.proposal],
         days=plan_words.group_by_due_date(jobs),
-        dates_as_of=plan_result.answers.dates_as_of if plan_result.answers else "",
+        dates_age=describe_age_of(plan_result.answers),
         procedures=sorted(procedures),
         lists=plan_words.list_later_sections(plan_result),
         closing=f"{plan_words.CAUTION} {plan_words.EVERY_SYSTEM}",

@@ -13,10 +13,9 @@ its id to its text. A loss is a coming end of support.
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
-from supportable.answer.age import describe_dates_age
 from supportable.evidence.names import issuer_name
 from supportable.evidence.names.single_values import explain_ambiguous_number
-from supportable.fleet.answered import EndOfSupport, FleetAnswers
+from supportable.fleet.answered import EndOfSupport, FleetAnswers, describe_age_of
 from supportable.fleet.inventory.report import GROUPING_NOTES, PARTLY_UNGROUPED, UNGROUPED, InventoryReport
 from supportable.fleet.reports import headline
 from supportable.fleet.results import ClauseReason, FleetCheck, IssuerSummary
@@ -40,6 +39,8 @@ def render_check(fleet: FleetCheck, width: int = 80, full: bool = False, *, colo
         lines += ["", *render_table(answers.rows, width, colour=colour, full=full)]
     if answers is None or full:
         lines += ["", *_render_details(fleet, width)]
+        if age := describe_age_of(answers):
+            lines += ["", *wrap_paragraphs([age], width)]
     else:
         lines += ["", *_render_closing(fleet, answers, plan, width)]
     if answers is None and not fleet.issuers:
@@ -71,8 +72,7 @@ def _render_closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: 
 
 def closing_lines(report: InventoryReport, answers: FleetAnswers | None, more: str, width: int) -> list[str]:
     """Return the end of a check, plan or forecast: how the inventory was read, the age of the dates, and where to find `more`."""
-    age = describe_dates_age(answers.dates_as_of) if answers else ""
-    return wrap_paragraphs([*_describe_reading(report), f"{age} {more}".lstrip()], width)
+    return wrap_paragraphs([*_describe_reading(report), f"{describe_age_of(answers)} {more}".lstrip()], width)
 
 
 def _describe_reading(report: InventoryReport) -> Iterator[str]:

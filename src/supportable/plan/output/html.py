@@ -57,7 +57,7 @@ def render(planned: Planned) -> str:
         deadline=deadline(initial_answer),
         stack=describe_stack(initial_answer),
         bars=[support_bar(row, initial_answer) for row in initial_answer.stack],
-        dates_as_of=initial_answer.policy_data.dates_as_of,
+        dates_age=summary.dates_age,
         cited=documents_of(rules_behind(initial_answer), packs),
         procedures=[source for step in summary.all_steps for source in step.cited],
         duties_heading=DUTIES_HEADING,

@@ -24,7 +24,9 @@ def render(planned: Planned) -> str:
     reasons = [summary.headline, summary.answer, *(blocker.text for blocker in summary.obstacles)]
     title = f"{summary.name} - no step has a deadline"
     note = CalendarEntry(_identity(planned, planned.as_of, "deadline"), planned.as_of, title, "\n".join(reasons))
-    calendar = Calendar(name=f"Plan for {summary.name}", product="plan", domain="plan.supportable", stamp=planned.known)
+    calendar = Calendar(
+        f"Plan for {summary.name}", product="plan", domain="plan.supportable", stamp=planned.known, description=summary.dates_age
+    )
     return write_calendar(calendar, sorted(events.values(), key=lambda entry: (entry.day, entry.identity)), if_empty=note)
 
 

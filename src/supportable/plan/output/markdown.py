@@ -41,6 +41,8 @@ def render(planned: Planned, *, full: bool = False) -> str:
     for title, section in sections.items():
         if body := list(section):
             lines += ["", f"## {title}", "", *body]
+    if summary.dates_age:
+        lines += ["", prose(summary.dates_age)]
     if full:
         lines += ["", f"{prose(capitalised(details.model))}."]
     return "\n".join(lines) + "\n"

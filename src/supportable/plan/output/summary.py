@@ -10,6 +10,7 @@ from collections.abc import Iterator, Sequence
 from itertools import count
 from typing import NamedTuple
 
+from supportable.answer.age import describe_dates_age
 from supportable.answer.output.fault_words import describe_faults
 from supportable.answer.output.stack_words import RowText, describe_stack
 from supportable.answer.output.unchecked_words import list_unchecked
@@ -83,6 +84,7 @@ class PlanSummary(NamedTuple):
     """The warning that time is short, and the extended support to buy before the first step."""
     meanwhile: tuple[PhaseSummary, ...] = ()
     """If the user's limits leave no plan: the steps for the other products."""
+    dates_age: str = ""
     start: str = ""
     """The releases before the plan in one sentence, for where the `stack` is not shown."""
     choices: tuple[TargetChoice, ...] = ()
@@ -131,6 +133,7 @@ def summary_of(planned: Planned, *, on_a_page: bool = False) -> PlanSummary:
         name=printable(", ".join(filter(None, (plan.deployment.name, planned.instance)))),
         day=days_in_words(planned.as_of, planned.known),
         headline=printable(advice.before.headline),
+        dates_age=printable(describe_dates_age(advice.before.policy_data)),
         answer=f"{describe_faults(find_faults(plan.deployment))} {describe_outcome(planned, advice, on_a_page=on_a_page)}".strip(),
         phases=tuple(_describe_phases(advice.phases, planned, advice)),
         notes=tuple(list_notes(planned, advice, on_a_page=on_a_page)),

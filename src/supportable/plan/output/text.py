@@ -136,11 +136,13 @@ def wrap_list(texts: Iterable[str], width: int, indent: int = 2) -> Iterator[str
 
 def _closing(summary: PlanSummary, width: int) -> Iterator[str]:
     assumptions = counted(len(summary.assumptions), "assumption") if summary.assumptions else ""
+    more = ""
     if summary.phases:
         path = "" if summary.on_the_way else ", and `--path` the rollout order"
-        yield from wrap_lines(f"`--full` adds the sources and {assumptions or 'reasons'}{path}.", width, 0, 2)
+        more = f"`--full` adds the sources and {assumptions or 'reasons'}{path}."
     elif assumptions:
-        yield from wrap_lines(f"This rests on {assumptions}: see `--full`.", width, 0, 2)
+        more = f"This rests on {assumptions}: see `--full`."
+    yield from wrap_lines(f"{summary.dates_age} {more}".strip(), width, 0, 2)
 
 
 def _sources_and_assumptions(summary: PlanSummary, width: int) -> Iterator[str]:
@@ -149,3 +151,4 @@ def _sources_and_assumptions(summary: PlanSummary, width: int) -> Iterator[str]:
     if summary.assumptions:
         yield ASSUMPTIONS
         yield from wrap_list(summary.assumptions, width)
+    yield from wrap_lines(summary.dates_age, width, 0, 2)
