@@ -74,6 +74,9 @@ def test_on_linux_it_depends_on_whose_package_it_is(name, system, expected):
     ("name", "version", "system", "expected"),
     [
         ("nodejs", "1:16.20.2-8.el9_4", "rhel-9", ("ended", "2024-04-30")),
+        ("tomcat9", "9.0.87-5.el10", "rhel-10", ("ended", "2026-11-10")),
+        ("tomcat", "10.1.36-1.el10_0", "rhel-10", ("undated", None)),
+        ("redis", "7.2.10-1.module+el9.6.0+23332+115a3b01", "rhel-9", ("supported", "2032-05-31")),
         ("nodejs", "18.20.8-1nodesource1", "ubuntu-24.04", ("ended", "2025-04-30")),
         ("nodejs", "18.19.1+dfsg-6ubuntu5", "ubuntu-24.04", ("undated", None)),
         ("nginx", "1.21.5-150600.10.3.1", "sles-15", ("undated", None)),
