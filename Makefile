@@ -7,7 +7,7 @@ BIN := $(VENV)/bin
 # Without bytecode, every process that a test starts compiles the product again.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: demo quick test test-system test-cheap test-slow sweep test-lowest check style analysis prebuilt evidence bench page release clean
+.PHONY: demo quick test test-system test-cheap test-slow sweep test-lowest check style analysis prebuilt evidence dates program bench page release clean
 
 KB_ROW = Exchange 2003 Enterprise SP2 on Windows Server 2003 Enterprise SP2
 KB_DATES = --as-of 2008-06-30 --known 2026-12-26
@@ -79,6 +79,14 @@ prebuilt: $(VENV)/.core
 evidence:
 	@# Real evidence for the tests: from GitHub, or with `make evidence CLONES=FOLDER` from local clones.
 	@$(PYTHON) tests/support/real_evidence.py $(if $(CLONES),--clones "$(CLONES)")
+
+dates: $(VENV)/.core
+	@# Renews all shipped dates: from GitHub, or with `CLONES=FOLDER` from local clones. `YES=1` accepts what was held back.
+	@$(BIN)/python .ci/dates/renew.py $(if $(CLONES),--clones "$(CLONES)") $(if $(filter 1,$(YES)),--yes)
+
+program: $(VENV)/.core
+	@# Adds a product of endoflife.date: `make program NAME=traefik VENDOR="Traefik Labs"`. It takes `CLONES` too.
+	@$(BIN)/python .ci/dates/add_program.py "$(NAME)" "$(VENDOR)" $(if $(CLONES),--clones "$(CLONES)")
 
 bench: $(VENV)/.bench prebuilt
 	@$(BIN)/python bench/waiting.py

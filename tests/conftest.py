@@ -12,7 +12,7 @@ import pytest
 from hypothesis import HealthCheck, settings
 
 from fixed_day import use_fixed_day
-from pinned_dates import HOW_TO_PIN, is_copy_in_use, packs_with_other_dates, use_pinned_dates
+from pinned_dates import HOW_TO_PIN, is_copy_in_use, names_with_other_dates, use_pinned_dates
 
 # Importing the package reads the cache, so this comes first. All workers and the processes that they start inherit one cache.
 if not os.environ.get("SUPPORTABLE_CACHE"):
@@ -49,8 +49,8 @@ settings.load_profile("fixed")
 def pytest_terminal_summary(terminalreporter):
     """Say when the tests did not see the shipped dates."""
     if is_copy_in_use():
-        names = packs_with_other_dates()
-        shown = ", ".join(names) if len(names) <= 3 else f"{len(names)} packs"
+        names = names_with_other_dates()
+        shown = ", ".join(names[:3]) + (f" and {len(names) - 3} more" if len(names) > 3 else "")
         terminalreporter.write_line(f"The tests used the pinned dates of {shown}. To test the shipped ones, run `{HOW_TO_PIN}`.")
 
 

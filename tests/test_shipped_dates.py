@@ -1,5 +1,6 @@
 """The other tests see pinned dates (`tests/support/pinned_dates.py`). These judge the shipped ones, and the pinning itself."""
 
+import re
 import shutil
 
 import pytest
@@ -11,16 +12,20 @@ from pinned_dates import (
     HOW_TO_PIN,
     PACKS,
     PINNED,
+    PROGRAMS,
     ROOT,
     imported_files,
     is_copy_in_use,
     packs_with_other_dates,
     pin,
+    pin_programs,
     shipped_python_path,
     with_pinned_dates,
+    with_pinned_programs,
 )
 from supportable.authoring.sources.pack_heads import with_current_dates, with_next_revision
 from supportable.policy.folders.entry_files import ReleaseFile, set_end
+from supportable.program_dates.renewing import read_life_cycles, write_life_cycles
 
 GENERATED = {"fields.md": "facts --fields --format markdown", "packs.md": "policy table"}
 
@@ -70,3 +75,19 @@ def test_pinning_undoes_an_import_and_a_review_but_keeps_the_rules(tmp_path):
 
     assert packs_with_other_dates(packs, pinned) == [name]
     assert with_pinned_dates(packs, pinned) == before | {f"{name}/clauses/own.yaml": b"a rule by hand"}
+
+
+def test_a_renewed_program_is_pinned_by_its_name_and_a_new_one_needs_no_pin(tmp_path):
+    data, pinned = shutil.copytree(PROGRAMS, tmp_path / "data"), tmp_path / "pinned"
+    pin_programs(["nginx", "tomcat", "rhel-9"], data, pinned)
+    before = read_life_cycles((data / "cycles.yaml").read_text())
+    renewed = {name: before["php"]._replace(as_of="2080-01-01") for name in ("nginx", "tomcat", "acme")}
+    (data / "cycles.yaml").write_text(write_life_cycles(before | renewed))
+    distributions = (data / "distributions.yaml").read_text()
+    (data / "distributions.yaml").write_text(re.sub(r"(rhel-9:.*\n.*\n  as_of: ).*", r"\g<1>2080-01-01", distributions))
+
+    pin_programs(["tomcat"], data, pinned)
+
+    tested = with_pinned_programs(data, pinned)
+    assert tested["cycles.yaml"] == write_life_cycles(before | renewed | {"nginx": before["nginx"]})
+    assert tested["distributions.yaml"] == distributions != (data / "distributions.yaml").read_text()

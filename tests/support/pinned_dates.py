@@ -1,10 +1,10 @@
 """Gives the tests fixed dates, so that the monthly routine outdates none of them.
 
-`tests/pinned-dates/` has the files of releases and builds, and the days of packs and documents, that the tests expect. While the packs
-have the same, nothing happens. Otherwise the tests, and the processes that they start, import a copy of the package with the pinned
-dates. The shipped dates are judged by `policy lint` and by `tests/test_shipped_dates.py`.
+`tests/pinned-dates/` has the files of releases and builds, the days of packs and documents, and the dates of programs that the tests
+expect. While the shipped ones are the same, nothing happens. Otherwise the tests, and the processes that they start, import a copy of the
+package with the pinned dates. The shipped dates are judged by `policy lint` and by `tests/test_shipped_dates.py`.
 
-usage: python tests/support/pinned_dates.py [PACK ...]   pins the shipped dates of these packs, or of all and of the common programs
+usage: python tests/support/pinned_dates.py [NAME ...]   pins these packs, programs (`tomcat`) and distributions (`rhel-9`), or all
 """
 
 import json
@@ -21,11 +21,16 @@ import yaml
 ROOT = Path(__file__).parents[2]
 PACKAGE = ROOT / "src" / "supportable"
 PACKS = PACKAGE / "packs"
+PROGRAMS = PACKAGE / "program_dates" / "data"
 PINNED = ROOT / "tests" / "pinned-dates"
 COPY = ROOT / "build" / "pinned-dates" / "src" / "supportable"
-HOW_TO_PIN = "python tests/support/pinned_dates.py PACK"
+HOW_TO_PIN = "python tests/support/pinned_dates.py NAME"
 
-_CYCLES, _PINNED_CYCLES = "program_dates/data/cycles.yaml", PINNED / "program-cycles.yaml"
+_TABLES = ("cycles.yaml", "distributions.yaml")
+_ENTRY_START = re.compile(r"^(?=[\w-])", re.M)
+_ENTRY_NAME = re.compile(r"(?:- systems: \{)?([^:]+)")
+"""`tomcat` in `tomcat:`, and `rhel-9` in `- systems: {rhel-9: Red Hat, ...`."""
+_AS_OF = re.compile(r"^  as_of: .*", re.M)
 _DAYS = "days.json"
 _IMPORTED = re.compile(rb"^(?:dates_from|builds):", re.M)
 _LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
@@ -74,10 +79,34 @@ def packs_with_other_dates(packs: Path = PACKS, pinned: Path = PINNED) -> list[s
     return sorted(names)
 
 
-def has_renewed_programs() -> bool:
-    """Return whether the cycles of the common programs were renewed since they were pinned. An edit by hand changes no `as_of`."""
-    shipped, pinned = (set(re.findall(rb"as_of: .*", file.read_bytes())) for file in (PACKAGE / _CYCLES, _PINNED_CYCLES))
-    return shipped != pinned
+def _read_entries(file: Path) -> dict[str, str]:
+    """Return the text of each entry in a table of programs, by its product or its first system. Comments go with the entry above them."""
+    head, *entries = _ENTRY_START.split(file.read_text("utf-8") if file.exists() else "")
+    return {"": head} | {_ENTRY_NAME.match(entry)[1]: entry for entry in entries}
+
+
+def pin_programs(names: list[str], data: Path = PROGRAMS, pinned: Path = PINNED) -> None:
+    """Pin the shipped dates of these products and distributions."""
+    for table in _TABLES:
+        shipped, earlier = _read_entries(data / table), _read_entries(pinned / f"program-{table}")
+        entries = [text if name in ("", *names) else earlier.get(name, "") for name, text in shipped.items()]
+        _write(pinned / f"program-{table}", "".join(entries).encode())
+
+
+def _find_renewed_entries(table: str, data: Path, pinned: Path) -> dict[str, str]:
+    """Return the pinned entries that were renewed since. A new product has none, and an edit by hand changes no `as_of`."""
+    shipped, earlier = _read_entries(data / table), _read_entries(pinned / f"program-{table}")
+    return {name: text for name, text in earlier.items() if name in shipped and _AS_OF.findall(text) != _AS_OF.findall(shipped[name])}
+
+
+def with_pinned_programs(data: Path = PROGRAMS, pinned: Path = PINNED) -> dict[str, str]:
+    """Return the tables of programs by their file names, with the pinned dates."""
+    return {table: "".join((_read_entries(data / table) | _find_renewed_entries(table, data, pinned)).values()) for table in _TABLES}
+
+
+def names_with_other_dates() -> list[str]:
+    """Return the packs, products and distributions whose dates are not the pinned ones."""
+    return packs_with_other_dates() + [name for table in _TABLES for name in _find_renewed_entries(table, PROGRAMS, PINNED)]
 
 
 def with_pinned_dates(packs: Path = PACKS, pinned: Path = PINNED) -> dict[str, bytes]:
@@ -139,8 +168,7 @@ def _update_copy() -> None:
     """Write only the files that differ, so that the copy's caches stay valid."""
     wanted = {name: data for name, data in _read_tree(PACKAGE).items() if not name.startswith("packs/")}
     wanted |= {f"packs/{name}": data for name, data in with_pinned_dates().items()}
-    if has_renewed_programs():
-        wanted[_CYCLES] = _PINNED_CYCLES.read_bytes()
+    wanted |= {f"program_dates/data/{table}": text.encode() for table, text in with_pinned_programs().items()}
     present = _read_tree(COPY)
     for name in present.keys() - wanted.keys():
         (COPY / name).unlink()
@@ -168,7 +196,7 @@ def shipped_python_path() -> str:
 def use_pinned_dates() -> None:
     """Make this process and its children import a package with the pinned dates. Call it before `supportable` is imported."""
     if not is_copy_in_use():
-        if "PYTEST_XDIST_WORKER" in os.environ or not (packs_with_other_dates() or has_renewed_programs()):
+        if "PYTEST_XDIST_WORKER" in os.environ or not names_with_other_dates():
             return
         subprocess.run([sys.executable, __file__, "--copy"], check=True)
         os.environ["PYTHONPATH"] = os.pathsep.join([str(COPY.parent), *_python_path()])
@@ -181,9 +209,10 @@ if __name__ == "__main__":
     if sys.argv[1:] == ["--copy"]:
         _update_copy()
     else:
-        known = sorted(head.parent.name for head in PACKS.glob("*/pack.yaml"))
-        if unknown := set(sys.argv[1:]) - set(known):
-            sys.exit(f"`{min(unknown)}` is not a folder in {PACKS}")
-        pin(sys.argv[1:] or known)
-        if not sys.argv[1:]:
-            shutil.copy(PACKAGE / _CYCLES, _PINNED_CYCLES)
+        packs = sorted(head.parent.name for head in PACKS.glob("*/pack.yaml"))
+        programs = [name for table in _TABLES for name in _read_entries(PROGRAMS / table)]
+        chosen = sys.argv[1:] or packs + programs
+        if unknown := set(chosen) - {*packs, *programs}:
+            sys.exit(f"`{min(unknown)}` is no folder in {PACKS}, and no entry of {' or '.join(_TABLES)}")
+        pin([name for name in chosen if name in packs])
+        pin_programs(chosen)

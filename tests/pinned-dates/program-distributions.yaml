@@ -1,0 +1,61 @@
+# What Linux distributions ship of the programs in products.yaml, and until when they maintain it.
+#
+# systems  the releases that an entry is for, each with the name of its maintainer
+# ships    all cycles of a product, each with its last day; `system` if it lasts as long as the distribution; `unknown` if none is promised
+# lacks    products that it does not ship. Of a product in neither list we know nothing, and so raise no alarm.
+
+# Red Hat's Application Streams. The rebuilds follow them. HAProxy, Postfix and others are no streams, and so have no dates here.
+# `make dates` writes `as_of` and `ships` of these entries. It keeps cycles that were added by hand, such as RHEL 10's Tomcat 10.1, which is
+# no stream, and gives the date of a stream to each cycle within it, such as Redis 7.0 and 7.2.
+- systems: {rhel-8: Red Hat, rocky-linux-8: Rocky Linux, almalinux-8: AlmaLinux, oracle-linux-8: Oracle}
+  source: https://github.com/RedHatInsights/digital-roadmap-backend
+  as_of: 2026-12-17
+  lacks: [apache-activemq, consul, docker-engine, erlang, influxdb, rabbitmq, zabbix]
+  ships:
+    apache-http-server: {2.4: 2029-05-31}
+    mariadb: {10.3: 2029-05-31, 10.5: 2026-05-31, 10.11: 2028-05-31}
+    mysql: {8.0: 2026-04-30, 8.4: 2029-05-31}
+    nginx: {1.14: 2021-05-31, 1.16: 2021-10-30, 1.18: 2022-11-30, 1.20: 2023-11-30, 1.22: 2025-11-30, 1.24: 2029-05-31}
+    nodejs: {10: 2021-04-30, 12: 2022-04-30, 14: 2023-04-30, 16: 2024-04-30, 18: 2025-04-30, 20: 2026-04-30, 22: 2027-04-30, 24: 2028-04-30, 26: 2029-04-30}
+    openjdk: {8: 2026-11-30, 11: 2024-10-31, 17: 2027-12-31, 21: 2029-12-31}
+    php: {7.2: 2021-05-31, 7.3: 2021-11-30, 7.4: 2029-05-31, 8.0: 2024-11-30, 8.2: 2029-05-31}
+    postgresql: {9.6: 2021-11-30, 10: 2024-05-31, 12: 2029-05-31, 13: 2026-05-31, 15: 2028-05-31, 16: 2029-05-31}
+    python: {2.7: 2024-06-30, 3.6: 2029-05-31, 3.8: 2023-05-31, 3.9: 2025-11-30, 3.11: 2026-05-31, 3.12: 2029-05-31}
+    redis: {5: 2022-05-31, 6: 2029-05-31}
+    ruby: {2.5: 2029-05-31, 2.6: 2022-03-31, 2.7: 2023-03-31, 3.0: 2024-03-31, 3.1: 2025-03-31, 3.3: 2027-03-31}
+    squid: {4: 2029-05-31}
+- systems: {rhel-9: Red Hat, rocky-linux-9: Rocky Linux, almalinux-9: AlmaLinux, oracle-linux-9: Oracle}
+  source: https://github.com/RedHatInsights/digital-roadmap-backend
+  as_of: 2026-12-17
+  lacks: [apache-activemq, consul, docker-engine, erlang, influxdb, rabbitmq, zabbix]
+  ships:
+    apache-http-server: {2.4: 2032-05-31}
+    mariadb: {10.5: 2032-05-31, 10.11: 2028-05-31, 11.8: 2028-09-04}
+    mysql: {8.0: 2026-04-30, 8.4: 2029-04-30}
+    nginx: {1.20: 2032-05-31, 1.22: 2025-11-30, 1.24: 2027-05-31, 1.26: 2028-05-31, 1.30: 2032-05-31}
+    nodejs: {16: 2024-04-30, 18: 2025-04-30, 20: 2026-04-30, 22: 2027-04-30, 24: 2028-04-30, 26: 2029-04-30}
+    openjdk: {8: 2026-11-30, 11: 2024-10-31, 17: 2027-12-31, 21: 2029-12-31, 25: 2030-12-31}
+    php: {8.0: 2032-05-31, 8.1: 2025-05-31, 8.2: 2029-05-31, 8.3: 2029-05-31, 8.4: 2029-05-31}
+    postgresql: {13: 2032-05-31, 15: 2028-11-30, 16: 2029-05-31, 18: 2030-11-30}
+    python: {3.9: 2032-05-31, 3.11: 2026-05-31, 3.12: 2027-04-30, 3.14: 2029-05-12}
+    redis: {6: 2032-05-31, 7.0: 2032-05-31, 7.2: 2032-05-31}
+    ruby: {3.0: 2032-05-31, 3.1: 2025-03-31, 3.3: 2027-03-31, 4.0: 2029-03-31}
+- systems: {rhel-10: Red Hat, rocky-linux-10: Rocky Linux, almalinux-10: AlmaLinux, oracle-linux-10: Oracle}
+  source: https://github.com/RedHatInsights/digital-roadmap-backend
+  as_of: 2026-12-17
+  lacks: [apache-activemq, consul, docker-engine, erlang, influxdb, rabbitmq, zabbix, redis]
+  ships:
+    apache-http-server: {2.4: 2035-05-31}
+    mariadb: {10.11: 2035-05-31, 11.8: 2028-09-04}
+    mysql: {8.4: 2029-05-31}
+    nginx: {1.26: 2035-05-31}
+    nodejs: {22: 2027-04-30, 24: 2028-04-30, 26: 2029-04-30}
+    openjdk: {21: 2029-12-31, 25: 2030-12-31}
+    php: {8.3: 2035-05-31, 8.4: 2029-05-31}
+    postgresql: {16: 2035-05-31, 18: 2030-11-14, 19: 2031-11-09}
+    python: {3.12: 2035-05-31, 3.14: 2029-05-12}
+    ruby: {3.3: 2035-05-31, 4.0: 2029-03-31}
+    tomcat: {9: 2026-11-10, 10.1: unknown}
+
+# Canonical maintains the packages of "main". Those of "universe" get fixes only with Ubuntu Pro, or from volunteers.
+# Java and Python are from canonical/ubuntu-for-developers-docs; the other versions and their components are as apt prints them in public logs.
