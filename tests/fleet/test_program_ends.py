@@ -10,9 +10,9 @@ ENDS = {
     "Windows Server 2022,SQL Server 2022; Veeam Backup & Replication 12,": ("Veeam Backup & Replication 12", "1 February 2027"),
     "RHEL 8.10,PHP 7.4.33,yes": ("PHP 7.4", "31 May 2029"),
     "RHEL 9,PostgreSQL 15,": ("PostgreSQL 15", "11 November 2027"),
-    "RHEL 9,PostgreSQL 15,yes": ("PostgreSQL 15", "31 May 2028"),
-    "RHEL 9,PostgreSQL 15 (distribution),": ("PostgreSQL 15", "31 May 2028"),
-    "RHEL 9,MySQL 8.4; PostgreSQL 15,yes": ("PostgreSQL 15", "31 May 2028"),
+    "RHEL 9,PostgreSQL 15,yes": ("PostgreSQL 15", "30 November 2028"),
+    "RHEL 9,PostgreSQL 15 (distribution),": ("PostgreSQL 15", "30 November 2028"),
+    "RHEL 9,MySQL 8.4; PostgreSQL 15,yes": ("PostgreSQL 15", "30 November 2028"),
     "FortiOS 7.4,,": ("FortiOS 7.4", "11 November 2028"),
 }
 
