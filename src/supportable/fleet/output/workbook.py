@@ -166,9 +166,10 @@ def _write(sheets: Sheets, as_of: str, path: Path) -> None:
         _add_sheet(book, "Summary", _COLUMNS_OF_SUMMARY, summary, len(summary))
         for sheet in book.worksheets[1:]:
             sheet.oddHeader.left.text = f"{sheet.title}: {title[0].lower()}{title[1:]}"
+        # In a footer, `&` begins a code. An empty one would make readers warn.
+        footer = shorten(dates_age.replace("&", "&&"), _FOOTER_MAX) or None
         for sheet in book.worksheets:
-            # In a footer, `&` begins a code.
-            sheet.oddFooter.left.text = shorten(dates_age.replace("&", "&&"), _FOOTER_MAX)
+            sheet.oddFooter.left.text = footer
         _save_without_times(book, path)
     except BaseException:
         for sheet in book.worksheets:

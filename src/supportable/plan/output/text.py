@@ -24,7 +24,7 @@ def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
     summary = summary_of(planned)
     steps_come_first = bool(summary.phases) and not whole
     start = wrap_lines(summary.start, width, 0, 2) if steps_come_first else stack_paragraph(summary.stack, width)
-    outline = wrap_lines(OUTLINE, width, 0, 2) if summary.has_guides else []
+    outline = OUTLINE if summary.has_guides else ""
     # Without steps, the stack says what is known of each component.
     for_vendors = [text for text in summary.ask if whole or summary.phases or text not in summary.on_components]
     sections: list[Iterable[str]] = [
@@ -38,7 +38,7 @@ def render(planned: Planned, width: int = 80, whole: bool = False) -> str:
         wrap_each((*summary.notes, *(summary.offers if whole else summary.near_offers)), width),
         [ASK_VENDOR, *wrap_list(for_vendors, width)] if for_vendors else (),
         _questions(summary, width),
-        [*outline, *(_sources_and_assumptions(summary, width) if whole else _closing(summary, width))],
+        _sources_and_assumptions(summary, outline, width) if whole else _closing(summary, outline, width),
     ]
     return paragraphs(sections)
 
@@ -134,7 +134,7 @@ def wrap_list(texts: Iterable[str], width: int, indent: int = 2) -> Iterator[str
     return wrap_each((f"- {text}" for text in texts), width, indent)
 
 
-def _closing(summary: PlanSummary, width: int) -> Iterator[str]:
+def _closing(summary: PlanSummary, outline: str, width: int) -> Iterator[str]:
     assumptions = counted(len(summary.assumptions), "assumption") if summary.assumptions else ""
     more = ""
     if summary.phases:
@@ -142,10 +142,12 @@ def _closing(summary: PlanSummary, width: int) -> Iterator[str]:
         more = f"`--full` adds the sources and {assumptions or 'reasons'}{path}."
     elif assumptions:
         more = f"This rests on {assumptions}: see `--full`."
-    yield from wrap_lines(f"{summary.dates_age} {more}".strip(), width, 0, 2)
+    # One paragraph, so that a short plan fits on a screen.
+    yield from wrap_lines(" ".join(filter(None, (outline, summary.dates_age, more))), width, 0, 2)
 
 
-def _sources_and_assumptions(summary: PlanSummary, width: int) -> Iterator[str]:
+def _sources_and_assumptions(summary: PlanSummary, outline: str, width: int) -> Iterator[str]:
+    yield from wrap_lines(outline, width, 0, 2)
     for step in (step for step in summary.all_steps if step.source):
         yield from wrap_lines(f"Sources for step {step.label}: {step.source}", width, 0, 2)
     if summary.assumptions:
