@@ -60,6 +60,8 @@ class Problem(NamedTuple):
     """The end of `fix`, if that names another route than the recommended one."""
     application: str = ""
     """The name of the program that has the problem; empty for the main application, and for what that runs on."""
+    other_package: str = ""
+    """The package of the same release that still gets fixes, if it may be that one: "Red Hat's package"."""
     is_end_of_hosts: bool = False
     """Whether it is the end of support of the hosts on which the nodes run as guests."""
     is_on_every_system: bool = False

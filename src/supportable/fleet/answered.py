@@ -229,6 +229,8 @@ class FleetAnswers(NamedTuple):
     """The number of systems whose first end of support is in each section of the statement."""
     listed: tuple[ListedSystem, ...] = ()
     """The systems of the statement; empty if the fleet is too large to list, or only a short report was asked for."""
+    skipped_ends: tuple[str, ...] = ()
+    """The ended programs that the mapping skips."""
 
     @property
     def has_failure(self) -> bool:

@@ -200,6 +200,7 @@ class DiffSide(NamedTuple):
     """The number of systems in each group, if there are answers."""
     unknown_only_for_software: int = 0
     policy_data: PolicyDataAge = PolicyDataAge()
+    skipped_ends: tuple[str, ...] = ()
 
 
 class FleetDiff(NamedTuple):

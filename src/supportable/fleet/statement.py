@@ -3,6 +3,7 @@
     Ended               app03  JBoss EAP 7   30 June 2025
     Ends within a year  db01   Db2 11.5      30 April 2027
     No end date         erp01  Acme ERP 11.2
+    Not checked         web01  Tomcat 8.5    31 March 2024
 
 It judges nothing. The *entries* are read from the answer (what `check` says of a system), mostly from its `stack` of products.
 """
@@ -44,6 +45,8 @@ class ListedSystem(NamedTuple):
     labels: Sequence[str] = ()
     accepted: Mapping[str, str] = {}
     """Maps the text of each problem that somebody accepted as a risk to the note on that."""
+    unchecked: Sequence[StatementEntry] = ()
+    """The entries of the programs that the answer says nothing about."""
 
     @property
     def is_accepted(self) -> bool:
@@ -60,6 +63,7 @@ class Section(StrEnum):
     YEAR = "Ends within a year"
     LATER = "Ends later"
     UNDATED = "No end date"
+    NOT_CHECKED = "Not checked"
 
 
 FIRST_ENDS = {Section.ENDED: "has ended", Section.SOON: f"ends within {SOON_DAYS} days", Section.YEAR: "ends within a year"}
@@ -75,6 +79,8 @@ class StatementEntry(NamedTuple):
     note: str = ""
     source: str = ""
     problem: str = ""
+    skipped_end: str | None = None
+    """What the headline calls it, if it has ended and only the mapping keeps that from counting."""
 
 
 class StatementRow(NamedTuple):
@@ -90,13 +96,13 @@ class StatementRow(NamedTuple):
 
 
 def list_statement(systems: Iterable[ListedSystem]) -> list[StatementRow]:
-    """Return all rows, by section and date. In the last section, the systems with one product stand together."""
+    """Return all rows, by section and date. Without a date, the systems with one product stand together."""
     entries_by_answer: dict[int, list[StatementEntry]] = {}
     rows = []
     for system in systems:
         if id(system.answer) not in entries_by_answer:
             entries_by_answer[id(system.answer)] = list_entries(system.answer)
-        rows += [StatementRow(system, entry) for entry in entries_by_answer[id(system.answer)]]
+        rows += [StatementRow(system, entry) for entry in (*entries_by_answer[id(system.answer)], *system.unchecked)]
     section_order = {section: place for place, section in enumerate(Section)}
     return sorted(rows, key=lambda row: (section_order[row.entry.section], row.entry.day, row.entry.product.casefold(), row.system.name))
 
@@ -133,7 +139,14 @@ def write_headline_of(systems: Sequence[ListedSystem], *, is_partial: bool = Fal
     """Summarise the status of these systems in one sentence. With `is_partial`, a part of their inventory was left out."""
     accepted = sum(system.is_accepted for system in systems)
     undated = sum(system.answer.certainty.is_unknown_only_for_software for system in systems)
-    return write_headline(Counter(system.answer.group for system in systems), accepted=accepted, is_partial=is_partial, undated=undated)
+    groups = Counter(system.answer.group for system in systems)
+    ended = name_skipped_ends(entry for system in systems for entry in system.unchecked)
+    return write_headline(groups, accepted=accepted, is_partial=is_partial, undated=undated, skipped_ends=ended)
+
+
+def name_skipped_ends(entries: Iterable[StatementEntry]) -> tuple[str, ...]:
+    """Return the ended programs that a mapping skips."""
+    return tuple(sorted({entry.skipped_end for entry in entries if entry.skipped_end}))
 
 
 def describe_first_ends(counts: Mapping[Section, int]) -> list[str]:
@@ -153,7 +166,7 @@ def describe_first_ends(counts: Mapping[Section, int]) -> list[str]:
 
 def list_entries(answer: Answer) -> list[StatementEntry]:
     """Return an entry for each product, and for each problem, waiver and deadline that no product's entry shows already."""
-    entries = [_make_entry(row, answer) for row in answer.stack if not _repeats_dates(row, answer.stack)]
+    entries = [make_entry(row, answer) for row in answer.stack if not _repeats_dates(row, answer.stack)]
     shown_problems = {entry.problem for entry in entries}
     for problem in answer.shown_problems:
         if problem.text not in shown_problems:
@@ -191,7 +204,8 @@ def _choose_section(day: str, as_of: str) -> Section:
     return Section.YEAR if is_soon(day, as_of, YEAR_DAYS) else Section.LATER
 
 
-def _make_entry(row: StackRow, answer: Answer) -> StatementEntry:
+def make_entry(row: StackRow, answer: Answer) -> StatementEntry:
+    """Return the entry of one of the answer's products."""
     product = product_on_nodes(row)
     # The waivers and the extended support that lift its end.
     notes = [check.text for check in answer.other_checks if check.clause in row.clauses]
@@ -201,6 +215,8 @@ def _make_entry(row: StackRow, answer: Answer) -> StatementEntry:
             notes.append(_describe_status(row, answer))
         elif problem and problem.unless:
             notes.append(f"Unless {problem.unless}.")
+        if problem and problem.other_package:
+            notes.append(f"Unless it is {problem.other_package}.")
         return StatementEntry(Section.ENDED, product, row.ended, " ".join(notes), row.dates_page, problem.text if problem else "")
     if row.next_end:
         if row.needs_updates:

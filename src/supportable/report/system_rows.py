@@ -15,7 +15,7 @@ from supportable.answer.groups import SOON_DAYS, URGENT, Group, is_soon
 from supportable.answer.output.rule_text import painter
 from supportable.answer.output.stack_text import COLOURS
 from supportable.formatting.numbers import many, number
-from supportable.formatting.words import capitalised, printable, wrap_lines
+from supportable.formatting.words import capitalised, joined, printable, shortened, wrap_lines
 from supportable.report.row_causes import ComingEnd, RowCauses, find_causes
 
 PARTLY_CHECKED = "Part of the inventory was not checked."
@@ -94,7 +94,9 @@ def _drop_repeats(texts: Sequence[str]) -> list[str]:
     return kept
 
 
-def write_headline(counts: Mapping[Group, int], *, accepted: int = 0, is_partial: bool = False, undated: int = 0) -> str:
+def write_headline(
+    counts: Mapping[Group, int], *, accepted: int = 0, is_partial: bool = False, undated: int = 0, skipped_ends: Sequence[str] = ()
+) -> str:
     """Say in one sentence where some systems stand. `accepted` of them have only problems that were accepted as a risk.
 
     >>> write_headline({Group.ACT_NOW: 3, Group.UNKNOWN: 1, Group.FINE: 3})
@@ -109,14 +111,23 @@ def write_headline(counts: Mapping[Group, int], *, accepted: int = 0, is_partial
 
     >>> write_headline({Group.FINE: 2}, is_partial=True)
     'Part of the inventory was not checked. The 2 systems that were read are fine.'
+
+    `skipped_ends` are the ended programs that a mapping skips.
+
+    >>> write_headline({Group.FINE: 2}, skipped_ends=["PHP 7.4"])
+    'Support has ended for PHP 7.4, which the mapping skips. Otherwise, the 2 systems are fine.'
     """
-    if not is_partial:
-        return _summarise_groups(counts, accepted, undated)
+    gaps = [PARTLY_CHECKED] if is_partial else []
+    if skipped_ends:
+        gaps.append(f"Support has ended for {joined(shortened(skipped_ends, _NAMES_SHOWN))}, which the mapping skips.")
     total = sum(counts.values())
-    if not total or counts.get(Group.FINE) != total:
-        return f"{_summarise_groups(counts, accepted, undated)} {PARTLY_CHECKED}"
-    subject = "The one system that was read is" if total == 1 else f"The {many(total)} that were read are"
-    return f"{PARTLY_CHECKED} {subject} fine."
+    if not gaps or not total or counts.get(Group.FINE) != total:
+        return " ".join([_summarise_groups(counts, accepted, undated), *gaps])
+    if skipped_ends:
+        subject = "Otherwise, the only system is" if total == 1 else f"Otherwise, the {many(total)} are"
+    else:
+        subject = "The one system that was read is" if total == 1 else f"The {many(total)} that were read are"
+    return " ".join([*gaps, subject, "fine."])
 
 
 def _summarise_groups(counts: Mapping[Group, int], accepted: int, undated: int) -> str:

@@ -36,6 +36,8 @@ class Standing(NamedTuple):
     earlier: Mapping[str, Counts] = {}
     is_partial: bool = False
     """Whether a part of an inventory was left out."""
+    skipped_ends: Sequence[str] = ()
+    """The ended programs that a mapping skips."""
 
     @property
     def counts(self) -> Counts:
@@ -63,7 +65,7 @@ class Standing(NamedTuple):
     @property
     def headline(self) -> str:
         """The answer to "how are we doing?" in one sentence."""
-        return write_headline(self.counts, accepted=self.accepted, is_partial=self.is_partial)
+        return write_headline(self.counts, accepted=self.accepted, is_partial=self.is_partial, skipped_ends=self.skipped_ends)
 
     @property
     def trend(self) -> str:
@@ -103,7 +105,10 @@ def groups_of(database: Database, chosen: Selection) -> Standing:
     """Return the groups of any selection, without a trend."""
     overdue = group_counts.by_status(database, chosen._replace(seen=OVERDUE))
     is_partial = not chosen.kept and sources.has_partial_fleet(database, chosen.fleet)
-    return Standing(group_counts.by_status(database, chosen), overdue, is_partial=is_partial)
+    # They are stored for whole fleets, and may be those of other owners.
+    is_whole = chosen.owners is None and not chosen.kept
+    skipped_ends = sources.list_skipped_ends(database, chosen.fleet) if is_whole else ()
+    return Standing(group_counts.by_status(database, chosen), overdue, is_partial=is_partial, skipped_ends=skipped_ends)
 
 
 def standing_of(database: Database, owners: tuple[str, ...] | None, limits: Cutoffs) -> Standing:

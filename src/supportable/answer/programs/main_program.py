@@ -160,6 +160,7 @@ def add_other_package(problem: Problem, stated: Deployment, as_of: str) -> Probl
         return problem
     if dating.support.standing is Standing.ENDED:
         return problem._replace(fix=f"{problem.fix} {describe_ended_package(end)}")
-    text = f"{problem.text.removesuffix('.')}, unless it is {end.maintainer}'s package."
+    package = f"{end.maintainer}'s package"
+    text = f"{problem.text.removesuffix('.')}, unless it is {package}."
     remark = f"{describe_lasting(dating.support.release, end)} If that is yours, write `(distribution's package)` after its name."
-    return problem._replace(text=text, fix=f"{problem.fix} {remark}")
+    return problem._replace(text=text, fix=f"{problem.fix} {remark}", other_package=package)

@@ -39,6 +39,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.normalise import MappedFleet
 from supportable.fleet.inventory.proposing import load_or_propose_mapping
 from supportable.fleet.judging import FleetQuestion, Progress, make_answer_collector
+from supportable.fleet.statement import name_skipped_ends
 from supportable.fleet.support_levels import issuers_of_fleets
 from supportable.formatting.levels import LEVELS
 from supportable.policy.engine.clauses import Pack, PackSelector
@@ -223,7 +224,7 @@ def _with_answers(result: results.FleetDiff, before: AnswerCollector, after: Ans
 
     return result._replace(
         before=_count_groups(result.before, earlier),
-        after=_count_groups(result.after, later),
+        after=_count_groups(result.after, later)._replace(skipped_ends=name_skipped_ends(after.collect_unchecked())),
         changed=compare_answers(earlier, later, lost_by),
         systems=compare_systems(earlier, later, lost_by),
     )

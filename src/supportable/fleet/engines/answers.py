@@ -23,10 +23,12 @@ from supportable.fleet.answers_counted import DeploymentGroup, Usage, count_answ
 from supportable.fleet.engines.answer_processes import answer_on_all_cores
 from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.row_digests import RowDigester
+from supportable.fleet.engines.unchecked_entries import UncheckedEntries
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.rows.answers import Distribute, RowAnswerer, Rows
 from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX, deployment_with_doubts
-from supportable.fleet.statement import FindAccepted, ListedSystem, count_first_ends
+from supportable.fleet.rows.unchecked import UNCHECKED, read_unchecked
+from supportable.fleet.statement import FindAccepted, ListedSystem, StatementEntry, count_first_ends, name_skipped_ends
 from supportable.formatting.numbers import number
 from supportable.formatting.words import capitalised
 from supportable.policy.engine.compile import Compiled
@@ -77,6 +79,7 @@ class AnswerCollector:
         self._digester: RowDigester | None = None
         self._distribute, self._names_releases, self._needs_rows = distribute, names_releases, needs_rows
         self._find_accepted = find_accepted
+        self._unchecked_entries = UncheckedEntries(packs, as_of)
         self.too_many = False
         self.overdue = ""
         """The reason for `Answer.with_overdue`."""
@@ -97,6 +100,10 @@ class AnswerCollector:
         self._listed_rows: list[Any] = []
         """Tables with the key, label and configuration of every row. Empty if the fleet has more than `keys_max` rows."""
         self._answers: list[Answer] = []
+        self._unchecked_cells: list[str | None] = []
+        """The cell of `UNCHECKED` for each of the `_listed_rows`."""
+        self._unchecked_kinds: set[tuple[str | None, int]] = set()
+        """Each such cell of the whole fleet, with its configuration."""
         self._rows_taken = 0
 
     def take(self, batch: Any, *, retired: Container[str] = ()) -> Any:
@@ -126,6 +133,10 @@ class AnswerCollector:
         self._count_rows(rows, retired)
         self._rows_taken += batch.num_rows
         self._listed_rows = [*self._listed_rows, rows] if self._rows_taken <= self._keys_max else []
+        unchecked = batch.column(UNCHECKED).to_pylist() if UNCHECKED in batch.schema.names else [None] * batch.num_rows
+        self._unchecked_cells += unchecked if self._listed_rows else []
+        if any(unchecked):
+            self._unchecked_kinds.update(zip(unchecked, index_of_row.tolist(), strict=True))
         return index_of_row
 
     def _add_configurations(self, batch: Any, example_rows: Any) -> None:
@@ -212,9 +223,16 @@ class AnswerCollector:
     def list_answered(self) -> Iterator[ListedSystem]:
         """Yield each deployment with its answer and its accepted risks."""
         answers = self.answers()
-        for key, owner, index in self.list_systems():
-            system = ListedSystem(key, owner or "", answers[index])
+        for (key, owner, index), unchecked in zip(self.list_systems(), self._unchecked_cells, strict=False):
+            system = ListedSystem(key, owner or "", answers[index], unchecked=self._list_unchecked(unchecked, index))
             yield system._replace(accepted=self._find_accepted(key, system.answer)) if self._find_accepted else system
+
+    def _list_unchecked(self, cell: str | None, index: int) -> list[StatementEntry]:
+        return list(self._unchecked_entries.list_for(read_unchecked(cell), self.answers()[index], lambda: self.example(index)))
+
+    def collect_unchecked(self) -> set[StatementEntry]:
+        """Return the entries of all programs that were not checked, however large the fleet is."""
+        return {entry for cell, index in self._unchecked_kinds for entry in self._list_unchecked(cell, index)}
 
     def by_key(self, on_progress: Callable[[str], None] = lambda _: None) -> dict[str, Answer] | None:
         """Return the answer of each deployment, `None` where they are too many."""
@@ -249,6 +267,7 @@ class AnswerCollector:
             each_by_urgency=tuple(system_answers),
             first_ends=count_first_ends((answer, group.labels.total()) for answer, group in self.list_configurations()),
             listed=tuple(self.list_answered()) if listed_systems and self._needs_rows else (),
+            skipped_ends=name_skipped_ends(self.collect_unchecked()),
             sources=documents_of(rules, (compiled.pack for compiled in self._packs)),
             policy_data=join_life_cycles(answer.policy_data for answer in answers),
             label=self._label_column.removesuffix(LABEL_SUFFIX),

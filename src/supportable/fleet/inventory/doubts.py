@@ -5,33 +5,53 @@ one. But the inventory did state something, so no usual value may be assumed for
 `fleet/rows/normal_form.py`.
 """
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.normalise import MappedFleet
+from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.rows.normal_form import DOUBTS, KEY
+from supportable.fleet.rows.unchecked import UNCHECKED, Reason, UncheckedProgram, read_unchecked, write_unchecked
+from supportable.formatting.numbers import many
 
 
 def schema_with_doubts(fleet: MappedFleet | NormalFleet) -> Any:
     """Return the columns of the batches that `with_doubts` yields."""
-    return fleet.schema if isinstance(fleet, NormalFleet) else fleet.schema.append(pyarrow.field(DOUBTS, pyarrow.string()))
+    if isinstance(fleet, NormalFleet):
+        return fleet.schema
+    return pyarrow.schema([*fleet.schema, (UNCHECKED, pyarrow.string()), (DOUBTS, pyarrow.string())])
 
 
 def with_doubts(fleet: MappedFleet | NormalFleet) -> Iterator[Any]:
-    """Yield the batches with the `|doubts` column. A normalised file either has it already or has no doubts."""
-    if isinstance(fleet, NormalFleet):
-        yield from fleet
-        return
+    """Yield the batches with the columns `|unchecked` and `|doubts`. A normalised file either has them already or needs none."""
+    tally = fleet.tally
     for batch in fleet:
-        marks_by_key = fleet.tally.marks_by_key
-        doubts = pyarrow.nulls(batch.num_rows, pyarrow.string())
-        if marks_by_key:
-            marks_by_row = list(map(marks_by_key.get, batch.column(KEY).to_pylist()))
-            texts = {fields: " ".join(sorted(fields)) if fields else None for fields in set(marks_by_row)}
-            doubts = pyarrow.array([texts[fields] for fields in marks_by_row], pyarrow.string())
-        yield batch.append_column(DOUBTS, doubts)
+        if isinstance(fleet, MappedFleet):
+            _add_undated_counts(batch, tally)
+            batch = batch.append_column(UNCHECKED, _write_column(batch, tally.unchecked_by_key, write_unchecked))
+            batch = batch.append_column(DOUBTS, _write_column(batch, tally.marks_by_key, lambda marks: " ".join(sorted(marks))))
+        for cell in batch.column(UNCHECKED).value_counts().to_pylist() if UNCHECKED in batch.schema.names else ():
+            tally.unchecked_programs.update(dict.fromkeys(read_unchecked(cell["values"]), cell["counts"]))
+        yield batch
+
+
+def _add_undated_counts(batch: Any, tally: InventoryTally) -> None:
+    """Record a scanner's programs without dates as one entry for each machine: `212 installed programs on db1`."""
+    for key in batch.column(KEY).to_pylist() if tally.undated_by_key else ():
+        for machine, count in tally.undated_by_key.pop(key, Counter()).items():
+            where = "" if machine == key else f" on {machine}"
+            tally.add_unchecked([UncheckedProgram(many(count, "installed program") + where, Reason.UNDATED)], [key])
+
+
+def _write_column[Entries](batch: Any, entries_by_key: Mapping[str, Entries], write: Callable[[Entries], str]) -> Any:
+    if not entries_by_key:
+        return pyarrow.nulls(batch.num_rows, pyarrow.string())
+    entries_by_row = list(map(entries_by_key.get, batch.column(KEY).to_pylist()))
+    texts = {entries: write(entries) if entries else None for entries in set(entries_by_row)}
+    return pyarrow.array([texts[entries] for entries in entries_by_row], pyarrow.string())
 
 
 def rows_in_effect(fleet: MappedFleet | NormalFleet, as_of: str) -> Iterator[Any]:

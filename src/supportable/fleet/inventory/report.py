@@ -13,7 +13,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from itertools import chain
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from supportable.errors import Place
 from supportable.files.yaml_text import key_text
@@ -21,6 +21,7 @@ from supportable.fleet.advised import AdvisedNote
 from supportable.fleet.answered import rank_counts
 from supportable.fleet.left_out import LeftOut
 from supportable.fleet.rows.normal_form import CONFIGURED_MARK, INFERRED_MARK, INSTANCE_FIELDS, assumption_in, has_instances
+from supportable.fleet.rows.unchecked import Reason, UncheckedProgram
 from supportable.formatting.numbers import many, number
 from supportable.formatting.words import joined, shortened
 from supportable.redaction.text import redact_with_accounts
@@ -157,7 +158,11 @@ class InventoryTally:
         """For each column, the number of unrecognised cells that still gave a fact."""
         self.unchecked: Counter[tuple[str, str]] = Counter()
         """By column and text, the rows that name a release which is not used."""
-        self.other_names: Counter[str] = Counter()
+        self.unchecked_by_key: dict[str, frozenset[UncheckedProgram]] = {}
+        self.undated_by_key: dict[str, Counter[str]] = {}
+        """For each key and machine, the number of a scanner's programs without dates."""
+        self.unchecked_programs: Counter[UncheckedProgram] = Counter()
+        """The number of systems with each program that is not checked. `doubts.py` counts them, for normalised files too."""
         self.installed_programs: dict[str, dict[str, bool]] = {}
         self.unmatched: Counter[tuple[str, str, str]] = Counter()
         """By sheet, column and text, the rows for which a joined sheet has no value."""
@@ -167,8 +172,8 @@ class InventoryTally:
         self.disagreements: Counter[str] = Counter()
         self.marks_by_key: dict[str, frozenset[str]] = {}
         """For each key, its entries of `|doubts`, such as the fields with conflicting or unrecognised values."""
-        self._shared_mark_sets: dict[frozenset[str], frozenset[str]] = {}
-        """One copy of each set in `marks_by_key`, to save memory."""
+        self._shared_sets: dict[frozenset[Any], frozenset[Any]] = {}
+        """One copy of each set in `marks_by_key` and `unchecked_by_key`, to save memory."""
         self.not_mapped = tuple(columns_not_mapped)
         self.files_ignored = tuple(files_ignored)
 
@@ -223,10 +228,6 @@ class InventoryTally:
         if len(names) < DIFFERENT_AT_MOST:
             names[name] = is_dated
 
-    def count_called_other(self, text: str, rows: int) -> None:
-        if text in self.other_names or len(self.other_names) < DIFFERENT_AT_MOST:
-            self.other_names[text] += rows
-
     def count_duplicate(self, key: str, rows: int, item: str | None = None) -> None:
         """Record a key or node that appears in several rows."""
         self.duplicates += 1
@@ -235,10 +236,15 @@ class InventoryTally:
 
     def add_marks(self, marks: Iterable[str], keys: Iterable[str]) -> None:
         """Add entries to the `|doubts` of these deployments, such as a field that has conflicting or unrecognised values."""
-        new_marks = frozenset(marks)
-        for key in keys if new_marks else ():
-            merged = new_marks.union(self.marks_by_key.get(key, ()))
-            self.marks_by_key[key] = self._shared_mark_sets.setdefault(merged, merged)
+        self._add_to_sets(self.marks_by_key, frozenset(marks), keys)
+
+    def add_unchecked(self, programs: Iterable[UncheckedProgram], keys: Iterable[str]) -> None:
+        self._add_to_sets(self.unchecked_by_key, frozenset(programs), keys)
+
+    def _add_to_sets[Entry](self, sets_by_key: dict[str, frozenset[Entry]], entries: frozenset[Entry], keys: Iterable[str]) -> None:
+        for key in keys if entries else ():
+            merged = entries.union(sets_by_key.get(key, ()))
+            sets_by_key[key] = self._shared_sets.setdefault(merged, merged)
 
 
 def make_report(tally: InventoryTally) -> InventoryReport:
@@ -322,10 +328,11 @@ def _describe_omissions(tally: InventoryTally) -> Iterator[str]:
         dated = sum(installed.values())
         if undated := len(installed) - dated:
             yield f"Installed, in `{column}`: {many(dated, 'program')} dated, {number(undated)} not checked and changing no group."
-    if tally.other_names:
-        names = [tally.show(text, text) for text, _ in rank_counts(tally.other_names)[:_OTHERS_SHOWN]]
-        more = f" and {number(len(tally.other_names) - len(names))} more" if len(tally.other_names) > len(names) else ""
-        yield f"Not checked, because the mapping says `other`: {', '.join(names)}{more}."
+    for reason in Reason:
+        skipped = {program.full_name: systems for program, systems in tally.unchecked_programs.items() if program.reason is reason}
+        if skipped and reason.is_by_mapping:
+            names = [name for name, _ in rank_counts(skipped)]
+            yield f"Not checked, because the mapping says `{reason}`: {joined(shortened(names, _OTHERS_SHOWN))}."
     for (sheet, column, text), _ in tally.unmatched.most_common(1):
         example = f"such as `{redact_with_accounts(text)}` in `{column}`" if text else f"such as those with an empty `{column}`"
         yield (

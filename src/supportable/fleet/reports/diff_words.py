@@ -110,7 +110,8 @@ def shorten_rows(rows: Sequence[ChangeRow]) -> list[ChangeRow]:
 def introduce_diff(diff: FleetDiff) -> Iterator[str]:
     """Yield the later side's headline, what changed, the counts by group, and what these leave out."""
     if diff.after.urgency:
-        yield write_headline(diff.after.urgency, is_partial=bool(diff.reports[-1].left_out), undated=diff.after.unknown_only_for_software)
+        is_partial, undated = bool(diff.reports[-1].left_out), diff.after.unknown_only_for_software
+        yield write_headline(diff.after.urgency, is_partial=is_partial, undated=undated, skipped_ends=diff.after.skipped_ends)
     yield _summarise_changes(diff)
     yield from _describe_counts(diff)
 

@@ -41,7 +41,8 @@ def check_headline(result: FleetCheck) -> str:
 
 def _write_urgency_headline(answers: answered.FleetAnswers, report: Any) -> str:
     accepted = sum(system.is_accepted for system in answers.listed)
-    return write_headline(answers.urgency, accepted=accepted, is_partial=bool(report.left_out), undated=answers.unknown_only_for_software)
+    is_partial, undated = bool(report.left_out), answers.unknown_only_for_software
+    return write_headline(answers.urgency, accepted=accepted, is_partial=is_partial, undated=undated, skipped_ends=answers.skipped_ends)
 
 
 def _write_strict_headline(result: FleetCheck) -> str:

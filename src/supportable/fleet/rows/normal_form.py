@@ -15,6 +15,7 @@ The columns (names, texts, versions and ISO dates are strings; integers have 64 
 - `LISTING|complete`: true if the list is known to be complete. A NULL list is entirely unknown.
 - One for each topic, something that a system uses (`uses.vm-snapshots`). Here NULL means "not used", unless the topic is in `|doubts`.
 - `|doubts` (optional): marks, separated by spaces, for what the inventory says but the other columns cannot hold.
+- `|unchecked` (optional): the programs that change no answer, for the statement (`unchecked.py`).
 
 The marks, in which the parts in capitals other than FIELD are percent-encoded:
 

@@ -26,7 +26,7 @@ from supportable.serve.sources.readings import DeploymentStore, SavedDeployment,
 from supportable.serve.storage import joined, names, reports, sources
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.collection_dates import incomplete_reports, losses_to_store
-from supportable.serve.storage.joined import NOT_TAKEN_OVER, JoinedPart
+from supportable.serve.storage.joined import NOT_TAKEN_OVER, JoinedPart, is_row_in_use
 from supportable.serve.storage.knowledge import StoredEvidence, check_size, evidence_from_json, has_facts
 
 
@@ -40,11 +40,6 @@ def evidence_of_row(facts: str, source: Source) -> StoredEvidence:
 def evidence_of_part(row: JoinedPart) -> StoredEvidence:
     """Return the facts that a deployment has taken over from a row."""
     return evidence_of_row(row.facts, row_source(row.export, row.name, fleet=row.fleet))
-
-
-def is_row_in_use(part: JoinedPart) -> bool:
-    """Whether a joined system is a row whose facts are in use."""
-    return bool(part.fleet) and not part.missing and part.facts != NOT_TAKEN_OVER
 
 
 def has_live_sources(readings: DeploymentStore, deployment: str) -> bool:

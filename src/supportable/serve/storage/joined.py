@@ -50,6 +50,11 @@ class JoinedPart(NamedTuple):
     missing: bool = False
 
 
+def is_row_in_use(part: JoinedPart) -> bool:
+    """Whether a joined system is a row whose facts are in use."""
+    return bool(part.fleet) and not part.missing and part.facts != NOT_TAKEN_OVER
+
+
 def add(database: Database, part: JoinedPart) -> None:
     """Hide a system behind a deployment, or update what is stored about it."""
     if of_system(database, part.system) is None:

@@ -20,7 +20,7 @@ from supportable.serve import clock
 from supportable.serve.refusals import not_found
 from supportable.serve.storage.database import Database
 
-_PARTIAL = "partial"
+_PARTIAL, _SKIPPED_ENDS = "partial", "skipped_ends"
 CHANGES_RETENTION = timedelta(days=400)
 
 
@@ -70,11 +70,14 @@ class FleetNotes(NamedTuple):
     notes: Sequence[str] = ()
     is_partial: bool = False
     """Whether a part of the inventory was left out. The remarks say which."""
+    skipped_ends: Sequence[str] = ()
+    """The ended programs that the mapping skips."""
 
     @property
     def stored(self) -> str:
         """The text in the database. Every version finds the remarks at its end."""
-        return json.dumps([_PARTIAL, self.notes] if self.is_partial else [self.notes])
+        skipped = [{_SKIPPED_ENDS: self.skipped_ends}] if self.skipped_ends else []
+        return json.dumps([_PARTIAL, *skipped, self.notes] if self.is_partial else [*skipped, self.notes])
 
 
 class StoredDeployment(NamedTuple):
@@ -135,6 +138,13 @@ def has_partial_fleet(database: Database, fleet: str = "") -> bool:
     query = "SELECT fleet FROM sources WHERE tenant = 'local' AND fleet IS NOT NULL AND notes LIKE ?"
     partial = [name for (name,) in database.rows(query, f'["{_PARTIAL}"%')]
     return fleet in partial if fleet else bool(partial)
+
+
+def list_skipped_ends(database: Database, fleet: str = "") -> list[str]:
+    """Return the ended programs that the mapping of this fleet skips, or that of any."""
+    query = "SELECT fleet, notes FROM sources WHERE tenant = 'local' AND fleet IS NOT NULL AND notes LIKE ?"
+    stored = [json.loads(notes) for name, notes in database.rows(query, f'%{{"{_SKIPPED_ENDS}":%') if fleet in (name, "")]
+    return sorted({program for *_, skipped, _ in stored for program in skipped[_SKIPPED_ENDS]})
 
 
 def advance_unchanged(database: Database, day: str, policy: str) -> None:

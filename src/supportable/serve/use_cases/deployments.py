@@ -311,7 +311,7 @@ def delete(call: Call, deployment: str = "") -> None:
     load(call, deployment)
     # Delete this very deployment, and not the one that it is joined into: a program that removes its own upload must not delete more.
     stored = store_for(call).load(deployment or call.part("deployment"))
-    has_rows = any(map(live_sources.is_row_in_use, joined.parts_of(call.database, stored.id)))
+    has_rows = any(map(joined.is_row_in_use, joined.parts_of(call.database, stored.id)))
     if not (deployment or has_rows):
         # Otherwise it stays listed: it was merged into another deployment, or its rows return.
         store_for(call).announce_deletion(stored.id, f"{call.who.person} deleted it")

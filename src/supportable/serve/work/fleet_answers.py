@@ -23,6 +23,7 @@ from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.reports.headline import data_caveats, describe_no_release
 from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, deployment_of_row, list_programs
 from supportable.fleet.rows.programs import is_about_machine
+from supportable.fleet.statement import name_skipped_ends
 from supportable.formatting.numbers import many
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
@@ -75,7 +76,10 @@ def renew_fleet(fleet: sources.StoredFleet, question: PolicyQuery, policy: str, 
         remarks = [*filter(None, [describe_no_release(report)]), *report.omissions, *data_caveats(report)]
         notes = sources.FleetNotes(remarks, is_partial=bool(report.left_out))
     summaries = [summary_of(answer, *examples[number]) for number, answer in enumerate(answering.answers(report_progress))]
-    how = how._replace(due=min(how.due, find_due_of_routes(answering.answers(), question.as_of)))
+    unchecked = answering.collect_unchecked()
+    notes = notes._replace(skipped_ends=name_skipped_ends(unchecked))
+    after_ends = [add_days(entry.day, 1) for entry in unchecked if entry.day >= question.as_of]
+    how = how._replace(due=min(how.due, find_due_of_routes(answering.answers(), question.as_of), *after_ends))
     report_progress(f"saving the answers of {many(len(systems), 'system')}")
     with open_database(fleet.database) as database:
         database.buffer_large_write()

@@ -3,7 +3,9 @@
 A stored answer is only a summary, so the systems are judged again. The writers are those of `fleet check` and `fleet plan`.
 """
 
+import json
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 
 import pyarrow
@@ -11,24 +13,28 @@ import pyarrow
 from supportable.answer.answer import Answer
 from supportable.answer.make import answer_of
 from supportable.checking.check import check_reading
+from supportable.facts.deployment import Deployment
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.contracts import drop_expired_contracts
+from supportable.fleet.engines.unchecked_entries import UncheckedEntries
 from supportable.fleet.output.workbook import open_workbook
 from supportable.fleet.planning.schedule import list_work
 from supportable.fleet.planning.sheets import PlannedSystem, add_plans
 from supportable.fleet.reports.html import render_statement
 from supportable.fleet.rows.normal_form import DOUBTS, topics_among
+from supportable.fleet.rows.unchecked import UNCHECKED, UncheckedProgram, read_unchecked
 from supportable.fleet.statement import ListedSystem
 from supportable.fleet.workbooks.sheet_rows import fill_with_answers
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.report.system_rows import PARTLY_CHECKED
 from supportable.serve.standing import groups_of
+from supportable.serve.storage import joined
 from supportable.serve.storage.acceptances import AcceptedRisks
 from supportable.serve.storage.answers import NO_OWNER
-from supportable.serve.storage.database import open_database
-from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.database import Database, open_database
+from supportable.serve.storage.selection import AnsweredSystem, Selection
 from supportable.serve.storage.summaries import summarise_problem
 from supportable.serve.work.fleet_tasks import report_progress
 from supportable.serve.work.selection_plan import SelectedSystem, load_members, plan_members
@@ -39,7 +45,12 @@ def write_selection(address: Path | str, selection: Selection, question: PolicyQ
     members = load_members(address, selection)
     with open_database(address) as database:
         risks, is_partial = AcceptedRisks(database, question.as_of), groups_of(database, selection).is_partial
+        unchecked = [_load_unchecked(database, member.system) for member in members]
     systems = _list_systems(members, selection, question, risks)
+    entries = UncheckedEntries(compiled_packs(question), question.as_of)
+    for place, (member, programs) in enumerate(zip(members, unchecked, strict=True)):
+        of_system = entries.list_for(programs, systems[place].answer, partial(_load_facts, member))
+        systems[place] = systems[place]._replace(unchecked=list(of_system))
     if kind == "statement":
         return render_statement(systems, question.as_of, [*notes, PARTLY_CHECKED] if is_partial else notes).encode()
     path = Path("systems.xlsx")
@@ -55,6 +66,17 @@ def write_selection(address: Path | str, selection: Selection, question: PolicyQ
                 planned.append(PlannedSystem(by_system[member.system.id], nodes))
             add_plans(sheets, planned, list_work(plans.configurations), question.as_of)
     return path.read_bytes()
+
+
+def _load_unchecked(database: Database, system: AnsweredSystem) -> list[UncheckedProgram]:
+    """Return the programs that are not checked in a system's row, or in the rows that a deployment follows."""
+    parts = joined.parts_of(database, system.deployment) if system.deployment else ()
+    rows = [system.row, *(json.loads(part.facts) for part in parts if joined.is_row_in_use(part))]
+    return sorted({program for row in rows for program in read_unchecked(row.get(UNCHECKED))})
+
+
+def _load_facts(member: SelectedSystem) -> Deployment:
+    return member.reading.deployment
 
 
 def _list_systems(

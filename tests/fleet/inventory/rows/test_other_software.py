@@ -27,7 +27,7 @@ def check(command, tmp_path):
 def test_what_a_mapping_calls_other_is_named_and_keeps_its_group(check):
     text = check(MAPPING + "names:\n  products:\n" + "".join(f"    {name}: other\n" for name in dict.fromkeys(APPLICATIONS)))
 
-    assert "Fine: 7. Not checked, because the mapping says `other`: Quilldb 4.4, Acme 1, Jotter 8 and 1 more." in text
+    assert "Fine: 7. Not checked, because the mapping says `other`: Quilldb 4.4, Acme 1, IIS 10 and 3 more." in text
 
 
 @pytest.mark.system("judges fleets")
@@ -50,7 +50,7 @@ def test_what_a_mapping_calls_other_is_named_wherever_it_stands_in_a_list(comman
 
     text = " ".join(command("fleet", "check", "a.csv", "--mapping", "m.yaml", *DATES, cwd=tmp_path).stdout.split())
 
-    assert "Fine: 1. Not checked, because the mapping says `other`: Acme 7, Tomcat 7." in text
+    assert "Fine: 1. Not checked, because the mapping says `other`: Acme 7 and Tomcat 7." in text
 
 
 @pytest.mark.system("judges fleets")

@@ -7,13 +7,15 @@ from supportable.evidence.names.applications import read_application, write_prog
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import map_texts, rows_by_text, text_column
-from supportable.fleet.inventory.lazy_libraries import pyarrow
-from supportable.fleet.inventory.mapping.cell_values import NO_FACTS
+from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
+from supportable.fleet.inventory.mapping.cell_values import NO_FACTS, is_placeholder
 from supportable.fleet.inventory.mapping.installed_software import has_dates, is_client_package, names_release
 from supportable.fleet.inventory.mapping.model import Column
 from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_version
+from supportable.fleet.inventory.rows.unchecked_programs import find_reason
 from supportable.fleet.rows.normal_form import INVENTORY
+from supportable.fleet.rows.unchecked import Reason, UncheckedProgram
 
 
 def take_installed(
@@ -23,6 +25,7 @@ def take_installed(
     texts = text_column(array)
     versions = text_column(table.column(column.version_column)) if column.version_column else None
     remaining = {}
+    undated = numpy.zeros(len(keys), int)
     for text, rows in rows_by_text(texts):
         version = versions[rows[0]].as_py() if versions is not None else None
         programs, cluster_software = [], []
@@ -36,10 +39,23 @@ def take_installed(
             tally.count_installed(column.name, name, is_dated=program is not None)
             if program:
                 programs.append(program._replace(presence=Presence.INSTALLED, column=column.name))
+            elif skipped := _find_skipped(column, split_version(name, version, column)):
+                tally.add_unchecked([skipped], keys.take(rows).to_pylist())
+            elif not is_placeholder(name):
+                undated[rows] += 1
         if programs:
             marks.add_rows(programs, table, keys, rows)
         remaining[text] = "; ".join(cluster_software) or None
+    marks.count_undated(undated, table, keys)
     return map_texts(texts, remaining.get)
+
+
+def _find_skipped(column: Column, program: Program) -> UncheckedProgram | None:
+    """Return a program that has dates, but to which the mapping gives another meaning."""
+    mapped_name = next(filter(column.has_own_meaning, (program.full_name, program.name)), None)
+    if mapped_name is None or not has_dates(program):
+        return None
+    return UncheckedProgram(program.name, find_reason(column, mapped_name) or Reason.UNKNOWN, program.version)
 
 
 def _read_dated_program(column: Column, text: str, version: str | None) -> Program | None:

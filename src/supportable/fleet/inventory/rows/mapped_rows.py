@@ -10,7 +10,7 @@ a short mark for something unclear, such as the name of a field on which two col
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from functools import reduce
+from functools import lru_cache, partial, reduce
 from itertools import chain
 from typing import Any
 
@@ -25,6 +25,7 @@ from supportable.fleet.inventory.cells import (
     is_stored_as_text,
     keep_cells_where,
     merge_cells,
+    rows_by_text,
     text_column,
 )
 from supportable.fleet.inventory.columns.secret_columns import SecretCells, describe_secrets
@@ -55,9 +56,11 @@ from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_v
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
 from supportable.fleet.inventory.rows.retired_rows import RetiredRows
 from supportable.fleet.inventory.rows.translator import ColumnTranslator, TranslatedColumn
+from supportable.fleet.inventory.rows.unchecked_programs import list_unchecked
 from supportable.fleet.rows.normal_form import CONFIGURED_MARK
 
 INCOMPLETE_CODE, COMPLETE_CODE = FIRST_VALUE_CODE, FIRST_VALUE_CODE + 1
+_REMEMBERED_AT_MOST = 100_000
 _NO_LABEL = r"(?i)^(\(?null\)?|#?n/a|-+)$"
 
 
@@ -80,6 +83,9 @@ class MappedRows:
             column.identity: ColumnTranslator(self._mark_if_rounded(column, columns), self.codes, self.tally)
             for column in mapping.all_columns
         }
+        self._list_unchecked = lru_cache(_REMEMBERED_AT_MOST)(
+            lambda identity, text: list(list_unchecked(self._translators[identity].column, text, self.tally.show, other_main=None))
+        )
         if mapping.is_proposed:
             self.tally.proposal = describe_proposal(mapping, inventory)
         self._managed_services = ManagedServices(mapping, inventory)
@@ -197,6 +203,9 @@ class MappedRows:
             if column.is_extra and not column.lists_programs:
                 array = select_extra_cells(column, array, by_field.get(OS_RELEASE, ()), self.codes[OS_RELEASE], self.tally, keys)
             translated = self._translators[column.identity].translate(array, place)
+            if column.lists_programs:
+                for text, rows in rows_by_text(text_column(array), partial(self._list_unchecked, column.identity)):
+                    self.tally.add_unchecked(self._list_unchecked(column.identity, text), keys.take(rows).to_pylist())
             for field, cells in (translated.cells | self.everywhere.markers_for(column, array)).items():
                 target = implied if field in column.further_fields else by_field
                 target.setdefault(field, []).append(cells)
@@ -224,6 +233,7 @@ class MappedRows:
         is_side = {column.identity: numpy.zeros(len(keys), bool) for column in columns}
         for cell in find_side_cells(columns, [arrays[column.identity] for column in columns]):
             self._record_translation(cell.column, self._translators[cell.column.identity].translate_side_cell(cell), table, keys)
+            self.tally.add_unchecked(list_unchecked(cell.column, cell.text, self.tally.show, cell.main), keys.take(cell.rows).to_pylist())
             is_side[cell.column.identity][cell.rows] = True
         for identity, rows in is_side.items():
             if rows.any():

@@ -4,6 +4,7 @@ In a cluster, a program with dates belongs to the node in whose row it stands. W
 are merged, so it waits here until then. A program without dates never names a node, and so keeps no two systems apart.
 """
 
+from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
@@ -11,6 +12,7 @@ from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.lazy_libraries import pyarrow
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.model import Column, InventoryMapping
 from supportable.fleet.inventory.report import InventoryTally
@@ -47,6 +49,13 @@ class ProgramMarks:
                 continue
             for program in node_programs:
                 self.waiting.setdefault(key, {}).setdefault(program, set()).add(node)
+
+    def count_undated(self, counts: Any, table: Any, keys: Any) -> None:
+        """Record how many installed programs without dates each row of a batch has."""
+        nodes = text_column(table.column(self._machine)) if self._machine else keys
+        rows = pyarrow.table({"key": keys, "node": nodes, "count": counts}).filter(counts > 0)
+        for row in rows.group_by(["key", "node"]).aggregate([("count", "sum")]).to_pylist():
+            self._tally.undated_by_key.setdefault(row["key"], Counter())[row["node"] or row["key"]] += row["count_sum"]
 
     def add_waiting(self, key: str, nodes_with_application: Iterable[str]) -> None:
         """Record the programs of a cluster. A node whose row names no software is taken to be like the others."""

@@ -9,7 +9,7 @@ assumes no default in their place (`fleet/rows/normal_form.py` lists their forms
 
 import re
 from collections.abc import Iterator
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import Any, NamedTuple
 
 from supportable.answer.programs.main_program import is_appliance
@@ -35,7 +35,7 @@ from supportable.fleet.inventory.cells import (
     text_column,
 )
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.cell_values import NO_FACTS, CellValue, is_numbered_name, is_placeholder, with_subject
+from supportable.fleet.inventory.mapping.cell_values import NO_FACTS, CellValue, is_placeholder
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.known_exports import uncovered_system
 from supportable.fleet.inventory.mapping.model import Column, ListedCell
@@ -66,7 +66,6 @@ class ColumnTranslator:
         self._codes = codes
         self._tally = tally
         self._read = lru_cache(_REMEMBERED_AT_MOST)(column.read_list)
-        self._list_accepted = lru_cache(_REMEMBERED_AT_MOST)(partial(_list_further_called_other, column))
 
     def translate(self, array: Any, place: Place) -> TranslatedColumn:
         _check_type(cell_type(array), self.column, place)
@@ -85,9 +84,6 @@ class ColumnTranslator:
         for text, rows in rows_by_text(encoded, lambda text: _says_more_than_facts(readings[text])):
             with self._tally.reading_cell(len(rows)):
                 self._add_what_gave_no_fact(translated, text, readings[text], rows)
-        if self.column.lists_programs and self.column.translations:
-            for text, rows in rows_by_text(encoded, lambda text: bool(self._list_accepted(text))):
-                self._count_accepted(text, len(rows))
         return translated
 
     def translate_side_cell(self, cell: SideCell) -> TranslatedColumn:
@@ -96,8 +92,6 @@ class ColumnTranslator:
         names = self.column.list_beside(program_names, cell.main)
         with self._tally.reading_cell(len(cell.rows)):
             programs = self._show_programs(names, cell.text, len(cell.rows))
-        self._count_other_software(self._read(cell.text), len(cell.rows))
-        self._count_accepted(cell.text, len(cell.rows))
         roles = [(role, cell.rows) for role in self._list_roles(names)]
         return TranslatedColumn({}, doubts=[], roles=roles, programs=[(programs, cell.rows)])
 
@@ -113,7 +107,6 @@ class ColumnTranslator:
         """Add the roles, programs and doubts of a text that stands in these rows."""
         cell, main = reading.cell, " ".join(reading.main.split())
         if WORKLOAD_PRODUCT in self.column.settable:
-            self._count_other_software(reading, len(rows))
             # A role reads as the product `other`.
             names = [reading.main, *reading.further] if _reads_as_other(cell) else reading.further
             translated.roles.extend((role, rows) for role in self._list_roles(names))
@@ -137,21 +130,6 @@ class ColumnTranslator:
         if self.column.ignore_others:
             return []
         return [" ".join(name.split()) for name in names if is_system_role(name) and fold_name(name) not in self.column.translations]
-
-    def _count_other_software(self, reading: ListedCell, rows: int) -> None:
-        """Count for the report the names with a version that read as the product `other`: `Acme 3`, if the mapping says so.
-
-        They are not stored as facts, because that would multiply the distinct configurations to judge.
-        """
-        if with_subject(self.column.version_of, reading.main) in reading.further:
-            return  # Under `others: ignored`, `Tomcat 8.5` reads as `other` too, but is checked by its dates.
-        name = " ".join(reading.main.split())
-        if _reads_as_other(reading.cell) and is_numbered_name(name) and not is_system_role(name):
-            self._tally.count_called_other(name, rows)
-
-    def _count_accepted(self, text: str, rows: int) -> None:
-        for name in self._list_accepted(text):
-            self._tally.count_called_other(name, rows)
 
     def _show_programs(self, names: list[str], text: str, row_count: int) -> list[str]:
         """Return what may be shown of these programs in the cell `text`, and count those that are not recognised."""
@@ -232,13 +210,6 @@ def _list_doubted_fields(column: Column, cell: CellValue) -> set[str]:
 def _says_more_than_facts(reading: ListedCell) -> bool:
     cell = reading.cell
     return any((cell.whole is None, cell.assumption, reading.further, _reads_as_other(cell)))
-
-
-def _list_further_called_other(column: Column, text: str) -> list[str]:
-    """Return the names with a version that the mapping itself calls `other`, apart from the main one: `Acme 7` in `MySQL 8.4; Acme 7`."""
-    further = [" ".join(name.split()) for name in column.split(text)[1:]]
-    called_other = [name for name in further if column.has_own_meaning(name) and _reads_as_other(column.read(name))]
-    return [name for name in called_other if is_numbered_name(name) and not is_system_role(name)]
 
 
 def _reads_as_other(cell: CellValue) -> bool:
