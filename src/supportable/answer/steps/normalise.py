@@ -14,7 +14,16 @@ from supportable.answer.mixed.kinds import NodeKind, list_node_kinds
 from supportable.facts import vocabulary
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, ParsedPhrase
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, LIFE_CYCLE_FIELDS, OS_RELEASE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import (
+    DISTRIBUTION_PACKAGE,
+    DISTRIBUTION_PACKAGES,
+    LIFE_CYCLE_FIELDS,
+    NODE_WORKLOAD_RELEASE,
+    OS_RELEASE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
+from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Program
 from supportable.facts.restating import with_product_of_nodes
 
@@ -56,6 +65,12 @@ class Normalised(NamedTuple):
 
 def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     """Return the facts and the rules for a deployment as it was read."""
+    if _has_unlisted_id(deployment):
+        # Imported lazily for fast startup: only stored facts can outlive their pack.
+        from supportable.answer.programs.unknown_ids import with_unknown_ids_as_names
+
+        deployment = with_unknown_ids_as_names(deployment)
+
     # A value such as "Windows Server 2016 or later" stands for several releases.
     deployment, release_sets = with_release_sets(deployment, context_for)
 
@@ -106,6 +121,13 @@ def normalise(deployment: Deployment, context_for: ContextFor) -> Normalised:
     kinds = list_node_kinds(stated, context.known, own_context_for)
     filled = filled._replace(deployment=stated)
     return Normalised(filled, context, context_for, release_sets, accepted, kinds, programs, tuple(accepted_phrases), main_package)
+
+
+def _has_unlisted_id(deployment: Deployment) -> bool:
+    fields = (WORKLOAD_PRODUCT, WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE, OS_RELEASE)
+    views = [deployment.values, *(node.values for node in deployment.nodes)]
+    values = [(field, view.get(field)) for view in views for field in fields]
+    return any(isinstance(value, str) and value not in FIELDS[field].values for field, value in values)
 
 
 def _may_name_program(phrase: ParsedPhrase) -> bool:

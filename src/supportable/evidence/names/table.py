@@ -105,12 +105,22 @@ def names_of(field: str, value: str) -> DisplayNames:
         by_value = {key: name for key, name in by_value.items() if key != value}
     if value in by_value:
         return DisplayNames(by_value[value].short, by_value[value].full)
-    all_series = (key for key in by_value if key.endswith(SERIES))
-    series = [key for key in all_series if value.startswith(key.removesuffix(SERIES))]
-    if series:
-        return DisplayNames(*by_value[max(series, key=len)].of_release(value))
+    if series := find_series(field, value):
+        return DisplayNames(*by_value[series].of_release(value))
     fallback_name = value.replace("-", " ") if field in FIELDS and FIELDS[field].kind == "name" else value
     return DisplayNames(fallback_name, fallback_name)
+
+
+def find_series(field: str, value: str) -> str | None:
+    """Return the series that names a release, which may be newer than the packs.
+
+    >>> find_series("workload.release", "sql-server-2099"), find_series("workload.release", "wombatdb-3")
+    ('sql-server-*', None)
+    """
+    series = [key for key in names_in(field) if key.endswith(SERIES) and value.startswith(key.removesuffix(SERIES))]
+    # A series without a prefix would otherwise claim every id.
+    is_bare_release = value.replace(".", "").isdigit() or field not in FIELDS or value in FIELDS[field].values
+    return max((key for key in series if key != SERIES or is_bare_release), key=len, default=None)
 
 
 def _is_named_only_by_user(field: str, value: str) -> bool:
