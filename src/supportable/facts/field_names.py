@@ -27,6 +27,7 @@ OS_SERVICE_PACK = "nodes.os.service_pack"
 OS_EDITION = "nodes.os.edition"
 OS_EXTENDED_SUPPORT = "nodes.os.extended_support"
 
+DOMAIN_ROLE = "nodes.domain_role"
 VIRTUAL = "nodes.virtual"
 HYPERVISOR = "nodes.hypervisor"
 HYPERVISOR_VERSION = "nodes.hypervisor_version"

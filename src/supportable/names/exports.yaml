@@ -20,6 +20,10 @@ parts:
     rule|type|status|state|role|version|size|count|nodes|numberof|address|ip$|class|software|service|mode|level|quorum|witness|valid|
     owner|group$(?<!availabilitygroup)|disk|node$|clustered|host|esx|vmware|vsphere|vcenter|hypervisor|nutanix|proxmox|compute|
     datastore|storage|kubernetes|k8s
+  # A header with one of these is about other software, whose vendor may also make cluster software or a hypervisor.
+  other software: >-
+    backup|sicherung|sauvegarde|respaldo|monitor|(u|ue|ü)berwach|supervis|antivir|virenschutz|^(av|edr)(product|software|vendor)?$|
+    publisher|herausgeber|(e|é)diteur|(package|software|program)(vendor|manufacturer|provider)
   # The name of the programs that GLPI's agent has found, under `Software - Name`.
   installed software: (software|logiciels)(name|nom)
   # The words around an application's name, above a column that says whether a machine has it.

@@ -48,6 +48,7 @@ from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.field_names import (
     DISTRIBUTION_PACKAGE,
+    DOMAIN_ROLE,
     NODE_VERSION_FIELDS,
     NODE_WORKLOAD_RELEASE,
     OS_MINOR_RELEASE,
@@ -76,6 +77,7 @@ _DECORATION = re.compile(r"(?<=[0-9])\.[xX]\b| \((?!Beta|Preview|Planned|Unknown
 """The `.x` of `9.x`, or a code name at the end, such as ` (Blue Onyx)`."""
 _MAY_NAME_PACKAGE = re.compile(r"[0-9](?:[-A-Za-z]| [(\w])")
 """Something follows the version."""
+_NUMBERED_WORD = re.compile(r"(?i)(?!.*roll?e)(?P<word>[^\d]*[^\W\d_])[\W_]*\d+")
 _SHORT_NAME = re.compile(r"(?P<name>[A-Za-z]+)[ _-]?(?P<rest>[1-9].*)")
 _WHOLE_SETTING = re.compile(r"(?P<key>[^=:]+)[=:] ?(?P<value>[^=:]+)")
 _SETTING = re.compile(r"(?<![\w-])(?P<key>[\w-]+)(?: ?[=:] ?| (?=true|false))(?P<value>[^ ,;=:]+)")
@@ -126,6 +128,9 @@ def _read_value(text: str, field: str, known: Mapping[str, Value] | None) -> Wri
     text = _DETACHED_R2.sub(r"\1 R2\2", " ".join(text.split())).removeprefix(_AGENT_CLASS)
     if with_owner := read_named_version(text, field):
         return with_owner
+    numbered = _NUMBERED_WORD.fullmatch(text) if field == DOMAIN_ROLE else None
+    if numbered and field not in read_for_field(numbered["word"], field, {}).facts:
+        return WrittenValue({}, unread=(UnreadWords(text),))  # Windows numbers the roles, but `Node 4` is no domain controller.
     if not known:
         try:
             return WrittenValue({field: identifier_value(text, field)})

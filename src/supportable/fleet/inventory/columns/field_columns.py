@@ -16,10 +16,10 @@ from typing import NamedTuple
 
 from supportable.evidence.names.keys import field_called
 from supportable.evidence.names.third_party_label import name_beside_third_party
-from supportable.facts.field_names import HYPERVISOR, VIRTUAL
+from supportable.facts.field_names import DOMAIN_ROLE, HYPERVISOR, VIRTUAL
 from supportable.facts.field_types import Field
 from supportable.facts.fields import FIELDS, fold_name
-from supportable.fleet.inventory.columns.header_roles import guess_roles, is_about_other_thing
+from supportable.fleet.inventory.columns.header_roles import guess_roles, is_about_other_software, is_about_other_thing
 from supportable.fleet.inventory.mapping.cell_values import fields_stated_with, is_placeholder, parse_canonical, read_cell
 from supportable.fleet.inventory.mapping.column_names import is_untitled
 from supportable.fleet.inventory.mapping.load import load_name_tables
@@ -136,7 +136,18 @@ def propose_field(profile: ColumnProfile) -> FieldProposal | None:
     if words in _HOST_HEADERS or is_numbered_host:
         return FieldProposal(NODE_NAME, item=item)
     proposal = _propose_fact(profile, is_numbered=item is not None)
-    return proposal._replace(item=item) if proposal and proposal.listing else proposal
+    if proposal is None or _is_outranked_by_header(proposal, profile):
+        return None
+    return proposal._replace(item=item) if proposal.listing else proposal
+
+
+def _is_outranked_by_header(proposal: FieldProposal, profile: ColumnProfile) -> bool:
+    """Whether values only seem to fit: `Veritas` under `Backup`, or the numbers of nodes under `Role`."""
+    if proposal.field == DOMAIN_ROLE:
+        are_numbers = all(text.isdigit() for text, rows in profile.values if (text, rows) not in proposal.unrecognised)
+        return are_numbers and "dom" not in profile.name.lower()
+    is_platform = proposal.table in ("cluster-services", "hypervisors") or proposal.field in (*_FIELDS_CERTAIN_BY_VALUES, VIRTUAL)
+    return is_platform and is_about_other_software(profile.name)
 
 
 def _propose_fact(profile: ColumnProfile, *, is_numbered: bool) -> FieldProposal | None:

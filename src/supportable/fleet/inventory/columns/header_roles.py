@@ -76,6 +76,11 @@ def is_about_other_thing(name: str) -> bool:
     return any(_has_words(name, words) for export in exports() for words in export.other_things)
 
 
+def is_about_other_software(name: str) -> bool:
+    """Whether a header is about backups, monitoring, antivirus or a program's publisher, and so not about what the machine runs on."""
+    return re.search(export_pattern("parts", "other software"), header_spellings(name)[0]) is not None
+
+
 def is_other_thing(name: str) -> bool:
     """Whether the packs list a whole header as that of another time, thing or place. Such a column is not searched for releases.
 

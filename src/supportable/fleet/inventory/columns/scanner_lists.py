@@ -8,10 +8,13 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from supportable.facts.programs import Program
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
-from supportable.fleet.inventory.columns.header_roles import ColumnsByRole
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole, header_spellings, is_known_header, subject_of
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.name_columns import NameStrategy, names_release, version_columns
+from supportable.fleet.inventory.mapping.installed_software import has_dates
+from supportable.fleet.rows.normal_form import INVENTORY
 
 _ROWS_PER_NAME_MIN = 1.1
 """With fewer rows for each name, a repeated one is an accident, such as a guest that has a replica."""
@@ -60,7 +63,16 @@ def _test_program_column(name: str, host: str, roles: ColumnsByRole, rows: Seque
     programs = {str(program) for _, program in pairs}
     is_shared = len(pairs) > _ROWS_PER_NAME_MIN * len(programs)
     has_several = len(pairs) > _ROWS_PER_NAME_MIN * len(machines)
-    if not (is_shared or has_several) or _has_several_systems(name, host, roles, rows):
+    if _has_several_systems(name, host, roles, rows):
+        return None
+    # Unlike `Name`, a header such as `DisplayName` needs no program on two machines. With one row for each, it may be read already.
+    is_program_header = name in roles.get("program", ()) and not is_known_header(name, "machine")
+    if is_program_header and (has_several or name not in roles.get("product", ())):
+        has_own_version = header_spellings(name)[0].removesuffix("name") in [subject_of(column, "version") for column in rows[0]]
+        phrases = sorted(text for text in programs if " " in text)[:_NAMES_TRIED]
+        if has_own_version or (has_several and phrases) or any(has_dates(Program(text, INVENTORY)) for text in phrases):
+            return ProgramColumn(name, host, is_certain=True)
+    if not (is_shared or has_several):
         return None
 
     versions = version_columns(list(rows[0]))

@@ -67,7 +67,7 @@ def _split_cluster_columns(roles: dict[str, list[str]], profiles_by_name: Mappin
     columns = roles.get("cluster", [])
     software = [name for name in columns if _share_of_names(profiles_by_name[name], "service") > 0.8]
     flags = [name for name in columns if is_flag(profiles_by_name[name])]
-    roles.setdefault("service", []).extend(software)
+    roles.setdefault("service", []).extend(name for name in software if not header_roles.is_about_other_software(name))
     roles.setdefault("clustered", []).extend(flags)
     roles["cluster"] = [name for name in columns if name not in (*software, *flags)]
 

@@ -15,7 +15,7 @@ from collections.abc import Mapping
 
 from supportable.evidence.names.applications import read_application
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import WORKLOAD_PRODUCT
+from supportable.facts.field_names import EXTENDED_RELEASES, WORKLOAD_PRODUCT
 from supportable.facts.fields import fold_name
 from supportable.facts.programs import Program
 from supportable.files.yaml_checks import Problems, check_keys, typo_hint
@@ -178,7 +178,8 @@ def _check_consistency(mapping: InventoryMapping, problems: Problems) -> None:
         for field in column.fields:
             first = first_columns.setdefault((field, column.item), column)
             # Columns may overlap in part (a name and a service pack), but two single-field columns for one field are a mistake.
-            if first is not column and len(first.fields) == len(column.fields) == 1:
+            # Only each offer of extended support may have its own, as `ESU` and `ELS` do.
+            if first is not column and len(first.fields) == len(column.fields) == 1 and field not in EXTENDED_RELEASES:
                 hint = f"the column `{first.name}` sets it on line {first.place.line}; keep one of them"
                 problems.add(f"`{field}` is set by two columns", column.place, hint)
     if mapping.without_key is not None and (mapping.machine is None or mapping.members is not None):

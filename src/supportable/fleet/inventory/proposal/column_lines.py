@@ -15,7 +15,7 @@ import re
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 
-from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR_VERSION, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, DOMAIN_ROLE, EXTENDED_RELEASES, HYPERVISOR_VERSION, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, fold_name
 from supportable.files.yaml_text import key_text, quoted
 from supportable.fleet.inventory.columns import value_roles
@@ -218,6 +218,16 @@ def lines_of_others(
             used_targets.add(target)
             new_lines[profile.name] = _line_of_proposal(profile, proposal, row_kind)
     return new_lines
+
+
+def without_repeated_fields(lines: Mapping[str, ColumnLine]) -> dict[str, ColumnLine]:
+    """Keep only the first line that sets each field, since a mapping with more is refused. Each offer of extended support keeps its own."""
+    kept: dict[object, tuple[str, ColumnLine]] = {}
+    for name, line in lines.items():
+        field = line.target.removeprefix("{field: ").partition(",")[0].removesuffix("}").replace("{names: domain-roles", DOMAIN_ROLE)
+        is_exclusive = field in FIELDS and field not in EXTENDED_RELEASES
+        kept.setdefault((field, *re.findall(r"item: (\w+)", line.target)) if is_exclusive else name, (name, line))
+    return dict(kept.values())
 
 
 def _can_be_mapped(proposal: FieldProposal, row_kind: str) -> bool:

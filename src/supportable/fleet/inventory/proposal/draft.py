@@ -117,7 +117,7 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], 
     has_application = any(TABLE_BY_ROLE["product"] in line.target or "workload." in line.target for line in lines.values())
     if not has_application:
         lines.update(column_lines.lines_of_presence(draft.unused_profiles))
-    return draft._replace(field_proposals=others)
+    return draft._replace(field_proposals=others, lines=column_lines.without_repeated_fields(lines))
 
 
 def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[SampleRow]) -> MappingDraft:

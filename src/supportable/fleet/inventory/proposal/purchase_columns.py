@@ -30,6 +30,11 @@ _ABOUT_SUPPORT = re.compile(r"(?:ext|extended|erweiterter) ?support|support ?(?:
 def lines_of_purchases(profiles: Sequence[ColumnProfile], roles: Collection[str], row_kind: str) -> dict[str, ColumnLine]:
     """Return the line of each column that tells what was bought. `roles` holds `system` and `product` if they are read."""
     fields_by_column = {profile: _fields_of(profile.name, roles) for profile in profiles if _tells_purchases(profile)}
+    # Beside `App Extended Support`, a plain `Extended Support` is about the operating system.
+    named_fields = {field for profile, fields in fields_by_column.items() if _list_roles(profile.name) for field in fields}
+    for profile, fields in fields_by_column.items():
+        if not _list_roles(profile.name):
+            fields_by_column[profile] = [field for field in fields if field not in named_fields] or fields
     columns_per_field = Counter(field for fields in fields_by_column.values() for field in fields)
     lines = {}
     for profile, fields in fields_by_column.items():
@@ -55,6 +60,10 @@ def _is_about_support(header: str) -> bool:
     return _ABOUT_SUPPORT.search(" ".join(header_words(header)).lower()) is not None
 
 
+def _list_roles(header: str) -> list[str]:
+    return list(filter(None, map(_role_of, header_words(header))))
+
+
 def _role_of(word: str) -> str | None:
     fitting = [role for role in _FIELDS if re.fullmatch(export_pattern("parts", role), word.lower())]
     return fitting[0] if len(fitting) == 1 else None
@@ -72,7 +81,7 @@ def _tells_purchases(profile: ColumnProfile) -> bool:
 
 def _fields_of(header: str, roles: Collection[str]) -> list[str]:
     """Return the fields that a column sets: that of the operating system, that of the application, or both."""
-    roles_in_header = set(map(_role_of, header_words(header))) - {None}
+    roles_in_header = _list_roles(header)
     offer = _offer_in_header(header)
     fields = []
     for role, field in _FIELDS.items():

@@ -96,7 +96,7 @@ class MappedRows:
         self._cluster_lookup = ClusterLookup(mapping.members, self.tally) if mapping.members is not None else None
         self.spellings = ClusterSpellings(mapping)
         self.retired_rows = RetiredRows(inventory, mapping)
-        self.everywhere = FleetWideFacts(mapping)
+        self.everywhere = FleetWideFacts(mapping, self.tally)
         if mapping.members is None and mapping.machine in mapping.key:
             self.tally.note_grouping(UNGROUPED)
         if mapping.instance:
@@ -135,6 +135,7 @@ class MappedRows:
                 searched = searched.filter(pc.is_in(batch.columns.column(ROW_INDEX), raw.columns.column(ROW_INDEX)))
             search.take(searched, raw.columns, keys)
             self.retired_rows.take(searched, keys)
+            self.everywhere.note_lone_machines(raw.columns, keys)
             yield raw, keys
         self.retired_rows.finish()
 
