@@ -2,7 +2,7 @@
 
 from supportable import Advisor, Case
 
-case = Case.open(Advisor(), "Exchange SE with SIOS LifeKeeper", "Databases stay offline", related="yes", store="cases.sqlite")
+case = Case.open(Advisor(), "Exchange SE with SIOS LifeKeeper", "Databases stay offline", store="cases.sqlite")
 case.record("effort", "Install the latest update", outcome="not-resolved")
 print("May Microsoft refer you?", case.may("refer"))  # depends
 case.trial("Exchange SE DAG on Windows Server 2022", "not-appeared")

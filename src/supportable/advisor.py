@@ -20,6 +20,7 @@ from supportable.answer.judgement import Judgement
 from supportable.answer.make import answer_of
 from supportable.answer.output.json import answer_to_json
 from supportable.answer.parts import Rule
+from supportable.ask.demands.questions import find_stated_grounds
 from supportable.ask.follow_up.next_question import NextQuestion, questions_left
 from supportable.ask.reply import reply
 from supportable.ask.starter_file.writing import questions_for_file, write_starter_file
@@ -163,6 +164,7 @@ class Advisor:
         maker: str = "",
         issuer: str = "",
         ticket: str | int = "",
+        grounds: arguments.Texts = (),
         as_of: str | date | None = None,
         known: str | date | None = None,
     ) -> DemandAdvice:
@@ -170,6 +172,7 @@ class Advisor:
 
         `demand` is remove, remove-before-help, reproduce, refer, refuse, update, or an action of a case. `component` names the third-party
         product, with `kind` and `maker` if it is not known. `issuer` chooses among several vendors. The reply names the `ticket`.
+        `grounds` are the reasons that support gave: not-reproduced, efforts-failed, suspected, believed or removal-declined.
         """
         from supportable.case.advice.advice import advise
 
@@ -179,7 +182,8 @@ class Advisor:
         with self.scope():
             question = self.question(as_of, known)
             subject, reading = as_component(component, kind, maker), read_described(system, question)
-            return advise(reading, demand, question, self.packs(question), component=subject, issuer=issuer_called(issuer), ticket=ticket)
+            packs, vendor, grounds = self.packs(question), issuer_called(issuer), _as_grounds(grounds, system)
+            return advise(reading, demand, question, packs, component=subject, issuer=vendor, ticket=ticket, grounds=grounds)
 
     def list_rulings(
         self,
@@ -189,6 +193,7 @@ class Advisor:
         kind: str = "",
         maker: str = "",
         issuer: str = "",
+        grounds: arguments.Texts = (),
         as_of: str | date | None = None,
         known: str | date | None = None,
     ) -> DemandTable:
@@ -199,7 +204,8 @@ class Advisor:
         with self.scope():
             question = self.question(as_of, known)
             subject, reading = as_component(component, kind, maker), read_described(system, question)
-            return make_table(reading, question, self.packs(question), component=subject, issuer=issuer_called(issuer))
+            grounds = _as_grounds(grounds, system)
+            return make_table(reading, question, self.packs(question), component=subject, issuer=issuer_called(issuer), grounds=grounds)
 
     def search(
         self,
@@ -338,6 +344,12 @@ def read_described(system: System, question: PolicyQuery) -> Reading:
     from supportable.ask.system_description import read_description
 
     return read_description(system, question) if isinstance(system, str) else as_reading("system", system)
+
+
+def _as_grounds(grounds: arguments.Texts, system: System) -> tuple[str, ...]:
+    """Return the given grounds of support, or else those that the description of a system states."""
+    stated = find_stated_grounds(system) if isinstance(system, str) else ()
+    return arguments.as_texts("grounds", grounds) or stated
 
 
 def as_component(component: str, kind: str, maker: str) -> Component | str:

@@ -77,7 +77,7 @@ class Case:
         system: System,
         issue: str,
         *,
-        related: str = "unknown",
+        related: str = "yes",
         name: str = "",
         store: str | Path | None = None,
         component: str = "",

@@ -13,7 +13,7 @@ from supportable.answer.parts import AskedDemand
 from supportable.ask.added_facts import add_stated_facts, context_facts, make_unread_phrase, suggests_another_system
 from supportable.ask.demands.kinds import Demand, guess_demand
 from supportable.ask.demands.named_products import find_components, list_system_names
-from supportable.ask.demands.questions import find_asked_demand
+from supportable.ask.demands.questions import find_asked_demand, find_stated_grounds
 from supportable.ask.demands.support_words import find_demanding_vendor
 from supportable.ask.demands.whole_text import read_asked_demand
 from supportable.ask.deployments.reading import ParsedQuestion, parse
@@ -72,7 +72,7 @@ def with_words(reading: System, words: str, *, today: str | date) -> WithWords:
 
     # `demand` is what the text seems to report. It is passed on only if the text as a whole reads as a demand too.
     kind = read_asked_demand(text) if demand else None
-    confirmed_demand = demand._replace(demand=kind) if demand and kind else None
+    confirmed_demand = demand._replace(demand=kind, grounds=find_stated_grounds(text)) if demand and kind else None
     has_unclear_demand = demand is not None and confirmed_demand is None
     return WithWords(reading, tuple(sentences.changes), confirmed_demand, sentences.lookup, sentences.day, has_unclear_demand)
 

@@ -1,6 +1,7 @@
 """Whole cases as the customer keeps them, by the printed steps alone."""
 
 import json
+import re
 from zipfile import ZipFile
 
 import pytest
@@ -49,8 +50,7 @@ def customer(typed, systems):
 
 def test_a_justified_referral_leads_to_the_vendor_without_an_objection(customer):
     opened = customer.open_case("--mail referral.txt --demand refer")
-    assert "did support give a ground" in opened and "case letter" not in opened
-    customer.follow("grounds not-reproduced")
+    assert "is there a ground" not in opened and "--kind objection" not in opened  # The mail states the ground.
     customer.follow("--kind engage")
     customer.follow("ticket NUMBER")
     customer.follow("--kind engage")
@@ -153,7 +153,8 @@ def test_innocent_software_is_put_back_or_named_at_the_end(customer):
 def test_the_articles_verbs_are_demands(customer, said, act):
     advice = json.loads(customer.run(f"case advise 'Exchange SE with SIOS LifeKeeper. {said}' --format json {DAY}"))["advice"]
 
-    assert (advice["act"], advice["allowed"], advice["not_understood"]) == (act, "depends", []) and advice["reply"]
+    allowed = "yes" if re.search("not (be )?reproduce", said) else "depends"
+    assert (advice["act"], advice["allowed"], advice["not_understood"]) == (act, allowed, []) and advice["reply"]
 
 
 @pytest.mark.parametrize(

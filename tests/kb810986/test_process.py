@@ -77,7 +77,7 @@ def test_help_ends_once_an_incompatibility_is_believed_to_be_the_cause(case):
     case.record("attribution", "shown", basis="The dump shows a deadlock in its driver")
     assert allowed(case) == {"refuse", "refer"}
     letter = " ".join(case.letter("referral").split())
-    assert "is our reading of its support policy" in letter and "In the policy's words" not in letter
+    assert "We believe that" in letter and "our reading" not in letter and "In the policy's words" not in letter
     refer(case)
 
 

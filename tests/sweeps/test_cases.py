@@ -75,7 +75,7 @@ CLAIMS = {
     r"(?:The|told us that the|note that the) issue (?:could not be reproduced|did not appear)": {"not-appeared", "not-reproduced"},
     r"also appeared": {"appeared"},
     r"found that .* may be the cause": {"suspected"},
-    r"(?<!nobody has )concluded that|told us that an incompatibility": {"shown", "believed"},
+    r"believed? that [^.]* is the cause|told us that an incompatibility": {"shown", "believed"},
     r"without success|steps failed|told us that less drastic": {"not-resolved", "efforts-failed"},
     r"referred us": {"refer", "refer-to-vendor"},
     r"asked us to remove": {"request-removal"},

@@ -184,12 +184,17 @@ class Assumption(NamedTuple):
 
 
 class AskedDemand(NamedTuple):
-    """A demand of support in a question, as the arguments that give the whole advice. `words` describe the system."""
+    """A demand of support in a question, as the arguments that give the whole advice. `words` describe the system.
+
+    `demand` is "" if its kind is not certain: the arguments then give the table of all kinds. `reply` is the mail to send to support.
+    """
 
     demand: str
     words: str
     component: str
     issuer: str
+    grounds: tuple[str, ...] = ()
+    reply: str = ""
 
 
 class EvidenceNotes(NamedTuple):

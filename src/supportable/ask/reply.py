@@ -14,10 +14,12 @@ from supportable.answer.notes.data_age import with_unsigned
 from supportable.answer.parts import PassedCheck, Rule
 from supportable.answer.status import SUPPORTED, VERDICT
 from supportable.answer.steps.put_into_words import ReplyFrame
+from supportable.ask.demands.cluster_software import keep_cluster_software
 from supportable.ask.deployments.confirmed_assumptions import remove_conditions
 from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.ask.deployments.system_building import AskedSystem
 from supportable.ask.deployments.upgrade_reading import read_upgrade
+from supportable.ask.follow_up.choices import refuse_conflict
 from supportable.ask.judging.systems import QuestionEngine
 from supportable.ask.reply_kinds import choose_reply, look_up_rules
 from supportable.ask.replying.certainty import JudgedQuestion
@@ -60,21 +62,23 @@ def reply(
     given: Answers,
     rule: int | str | None = None,
 ) -> Reply:
-    """Return the reply to a question. The facts that are `given` override those in the text.
+    """Return the reply to a question. The facts that are `given` override those in the text, except a third party's cluster software.
 
     `rule` asks for a verdict on one rule alone: its clause id, or its number in the reply to the same words.
     """
     # Read the words, and load the packs for the date that they ask about.
     today = question.as_of
     typed = redact_typed(typed)
-    parsed = parse(typed, today)
+    described = keep_cluster_software(typed)
+    parsed = parse(described, today)
+    refuse_conflict(parsed.deployment.values, given)
     question = parsed.dated_question(question)
     # Only if no other system will be tried can its facts show that a pack need not be loaded.
     is_one_system = len(parsed.systems) == 1 and parsed.before_move is None and parsed.cues.isdisjoint((WHICH, MOST_NODES))
     can_skip_packs = rule is None and not given and is_one_system
     compiled = packs(question, parsed.deployment if can_skip_packs else None)
     if unreleased := find_unreleased_systems(parsed, compiled, question):
-        parsed = parse(typed, today, unreleased=unreleased)
+        parsed = parse(described, today, unreleased=unreleased)
         compiled = packs(question, parsed.deployment if can_skip_packs else None)
     compiled = select_issuers(compiled, issuers) if issuers else compiled
 
@@ -93,7 +97,7 @@ def reply(
     # Choose the kind of reply. One on a single rule or on an upgrade replaces it, and a verdict is completed.
     chosen_reply = choose_reply(asked, verdict, today)
     may_be_upgrade = rule is None and not given and not parsed.has_asides
-    upgrade = read_upgrade(typed, today) if may_be_upgrade and not _is_settled(chosen_reply, parsed) else None
+    upgrade = read_upgrade(described, today) if may_be_upgrade and not _is_settled(chosen_reply, parsed) else None
     if rule is not None:
         clause = _find_clause_id(rule, chosen_reply.frame.passages)
         chosen_reply = judge_rule(clause, asked, chosen_reply.frame.kind, passages=tuple(look_up_rules((clause,), asked)), given=given)

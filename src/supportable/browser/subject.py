@@ -19,8 +19,6 @@ from typing import NamedTuple
 from supportable.advisor import Advice, Advisor
 from supportable.answer.parts import AskedDemand
 from supportable.answer.status import VERDICT
-from supportable.ask.demands.questions import find_asked_demand
-from supportable.ask.demands.whole_text import read_asked_demand
 from supportable.ask.system_description import read_description
 from supportable.change.asked import asked_change, cluster_asked
 from supportable.checking.check import interpret_remarks
@@ -34,6 +32,7 @@ from supportable.search.query import TEXT_MAX as QUESTION_MAX
 from supportable.serve.refusals import with_problems
 from supportable.serve.storage.knowledge import StoredEvidence, has_facts
 from supportable.serve.use_cases import intake, merging
+from supportable.serve.use_cases.ground_boxes import tick
 from supportable.serve.web.inputs import MB
 from supportable.serve.work.tasks import UNPACKED_MAX, refuse_several_systems
 from supportable.words_and_files import with_words
@@ -157,7 +156,7 @@ def _change_inputs(changes: Sequence[str]) -> dict[str, str]:
 
 
 def _demand_inputs(demand: AskedDemand) -> dict[str, str]:
-    return {"view": "demand", "demand": demand.demand, "component": demand.component, "issuer": demand.issuer}
+    return {"view": "demand", "demand": demand.demand, "component": demand.component, "issuer": demand.issuer, **tick(demand.grounds)}
 
 
 def _subject_of_question(advisor: Advisor, words: str, as_of: str) -> _Question:
@@ -169,22 +168,8 @@ def _subject_of_question(advisor: Advisor, words: str, as_of: str) -> _Question:
     demand = advice.answer.demand
     if demand is not None and demand.words:
         return _Question(BoxContent(advice.judgement.as_of, demand.words, opening=_demand_inputs(demand)), is_answered=True)
-    is_unclear_demand = find_asked_demand(words) and not read_asked_demand(words)
-    if is_unclear_demand:
-        with suppress(SupportableError):
-            return _Question(_subject_for_all_demands(advisor, words, advice.judgement.as_of), is_answered=True)
     is_answered = advice.answer.kind == VERDICT and not advice.answer.not_understood
     return _Question(BoxContent(as_of, words, plain=advice), is_answered)
-
-
-def _subject_for_all_demands(advisor: Advisor, words: str, as_of: str) -> BoxContent:
-    """For a demand that was only partly understood, return its system, opened at the table of all that support may and may not demand."""
-    # Imported lazily: the rules of a case take long to load.
-    from supportable.case.advice.reported import read_report
-
-    question = advisor.question(as_of)
-    report = read_report(words, question, advisor.packs(question), for_table=True)
-    return BoxContent(as_of, report.description, opening={"view": "demand", "component": report.component, "issuer": report.issuer})
 
 
 def _read(files: Sequence[ChosenFile]) -> Reading:

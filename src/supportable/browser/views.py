@@ -31,6 +31,7 @@ from supportable.facts.component_tables import component_kinds
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.policy.question import PolicyQuery
 from supportable.serve.use_cases.fact_rows import FactRow, common_folder, question_forms
+from supportable.serve.use_cases.ground_boxes import GROUND_BOXES, list_ticked, tick
 from supportable.serve.use_cases.plan_options import IGNORE_UNREAD, IN_PLACE, ORDER, UNTIL
 from supportable.serve.use_cases.questions import answers_to_undo
 from supportable.serve.views.answer import FormTarget, answer_values, with_forms
@@ -57,6 +58,7 @@ DEMAND_INPUTS = (
     Input("component_kind", "Kind of product", help="Only for a product that is not recognised."),
     Input("issuer", "Vendor of the support", help="Only if several vendors are involved."),
     Input("ticket", "Ticket number", maximum=40),
+    *GROUND_BOXES,
 )
 
 
@@ -208,7 +210,9 @@ def _demand_tab(request: PageRequest) -> dict[str, Any]:
 
     given = request.given
     options = {"component": given["component"], "kind": given["component_kind"], "issuer": given["issuer"], "as_of": request.question.as_of}
-    link = partial(address, view=View.DEMAND, **request.kept, **{field.name: given[field.name] for field in DEMAND_INPUTS})
+    options["grounds"] = list_ticked(given)
+    inputs = {field.name: given[field.name] for field in DEMAND_INPUTS} | tick(options["grounds"])
+    link = partial(address, view=View.DEMAND, **request.kept, **inputs)
     if not given["demand"]:
         return {"table": request.advisor.list_rulings(request.reading, **options), "table_forms": table_forms, "link": link}
     advice = request.advisor.advise(request.reading, given["demand"], ticket=given["ticket"], **options)

@@ -51,14 +51,14 @@ class CaseOpening(NamedTuple):
     """The input for a new case. `issuer`, the vendor whose policy counts, may be empty if only one applies.
 
     `paths` is the evidence, and `question` selects the documents and dates of the policy. An empty `name` is generated.
-    `related` says whether the issue concerns the vendor's product.
+    `related` says whether the issue concerns the vendor's product, which is why most cases are opened.
     `suspects` are third-party components or their names. Any that the evidence does not show are added to it.
     """
 
     paths: tuple[str, ...] | Reading
     issue: str
     question: PolicyQuery
-    related: str = "unknown"
+    related: str = "yes"
     name: str = ""
     issuer: str = ""
     when: str = ""

@@ -25,7 +25,7 @@ from supportable.trials.goal import GOAL_KEYS
 USAGE_BY_RECORD_KIND = {
     "effort": "WHAT --outcome resolved|not-resolved|pending",
     "attribution": "unrelated|unknown|suspected|shown --basis TEXT",
-    "reproduction": "appeared|not-appeared (without the component)",
+    "reproduction": "appeared|not-appeared (your own test without the component; for a test in support's lab, use `case trial`)",
     "grounds": f"{'|'.join(GROUNDS)} ..., or {NO_GROUND} (those that support gave for its demand)",
     "known-issue": "yes|no",
     "related": "yes|no|unknown",

@@ -164,6 +164,7 @@ def _answer_about_change(words: str, options: argparse.Namespace) -> int | None:
 
 def _reply_by_documents(words: str, options: argparse.Namespace) -> Judgement:
     """Return what `check --document` says about the system that the words describe."""
+    from supportable.ask.demands.cluster_software import keep_cluster_software
     from supportable.ask.deployments.reading import parse
     from supportable.checking import check
     from supportable.evidence.names.typed_secrets import redact_typed
@@ -171,7 +172,7 @@ def _reply_by_documents(words: str, options: argparse.Namespace) -> Judgement:
     from supportable.evidence.read import Reading
 
     question = read_policy_query(options)
-    parsed = parse(redact_typed(words), question.as_of)
+    parsed = parse(keep_cluster_software(redact_typed(words)), question.as_of)
     if len(parsed.systems) > 1:
         raise UsageError("`--document` checks one system, and the question names several", hint="ask about each of them")
     question = parsed.dated_question(question)

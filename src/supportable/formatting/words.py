@@ -163,6 +163,14 @@ def protect_code(text: str, room: int) -> str:
     return re.sub(r"`[^`]*`", lambda code: code[0].replace(" ", "\0") if 3 * len(code[0]) <= 2 * room else code[0], text)
 
 
+def wrap_letter(letter: str, width: int) -> list[str]:
+    """Return the lines of a letter. They are not indented, so that they can be copied."""
+    lines = []
+    for line in letter.splitlines():
+        lines += wrap_lines(line, width, rest=2 if line.startswith("- ") else 0) or [""]
+    return lines
+
+
 def wrap_lines(text: str, width: int, first: int = 0, rest: int = 0) -> list[str]:
     """Wrap a text, indenting the first line by `first` and the others by `rest`. Long words and commands stay whole, to be copied.
 

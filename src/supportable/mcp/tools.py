@@ -247,19 +247,21 @@ class Tools:
         maker: str = "",
         vendor: str = "",
         full: bool = False,
+        grounds: Sequence[str] | str = (),
     ) -> Reply:
         """Return whether a vendor's support may make a demand, such as `remove`, with the rules and a letter that is never shortened.
 
         Without a `demand`, return a table of all kinds.
         """
         reading = strict_reading_of(facts)
+        about = {"component": component, "kind": kind, "maker": maker, "issuer": vendor}
         if not demand:
-            table = self._advisor.list_rulings(reading, component=component, kind=kind, maker=maker, issuer=vendor, as_of=as_of)
-            return _describe_table(table, full=full)
-        advice = self._advisor.advise(reading, demand, component=component, kind=kind, maker=maker, issuer=vendor, as_of=as_of)
+            return _describe_table(self._advisor.list_rulings(reading, grounds=grounds, as_of=as_of, **about), full=full)
+        advice = self._advisor.advise(reading, demand, grounds=grounds, as_of=as_of, **about)
         reply: Reply = {
             "allowed": str(advice.allowed),
             "headline": advice.headline,
+            "next_step": advice.next_step,
             "note": " ".join(age_warnings(advice.as_of)),
             "rules": [_cited_rule_reply(rule, full=full) for rule in advice.rules],
             "other_components": [other.name for other in advice.other_components],
@@ -350,17 +352,7 @@ def _describe_table(table: DemandTable, *, full: bool) -> Reply:
 
 
 def _cited_rule_reply(rule: CitedRule, *, full: bool) -> Reply:
-    full_reply = {
-        "rule": rule.rule,
-        "text": rule.text,
-        "quotation": rule.quotation,
-        "document": rule.document,
-        "address": rule.address,
-        "revision": rule.revision,
-        "our_reading": rule.our_reading or None,
-        "note": rule.note,
-        "source_age": rule.source_age,
-    }
+    full_reply = {**rule._asdict(), "our_reading": rule.our_reading or None}
     if full:
         return full_reply
     left_out = ["document", "revision"]

@@ -117,6 +117,12 @@ tools:
     properties:
       facts: {type: object, description: As for check.}
       demand: {type: string, maxLength: 100, description: "remove, remove-before-help, reproduce, refer, refuse or update. Omit it for all."}
+      grounds:
+        type: [array, string]
+        items: {type: string, maxLength: 40}
+        maxItems: 5
+        maxLength: 40
+        description: "Support's reasons: not-reproduced, efforts-failed, suspected, believed, removal-declined."
       component: *component
       kind: *kind
       maker: *maker

@@ -13,8 +13,9 @@ truth:
 
 # Words for "absent". No service pack means service pack 0.
 absent:
-  none: none; keins; keines; keine; keiner; kein; no; nothing; ohne; without; nicht vorhanden; no service pack; no SP; kein Service Pack; ohne Service Pack; no update; kein Update
+  none: none; keins; keines; keine; keiner; kein; no; nothing; ohne; without; nicht vorhanden; no update; kein Update
   rtm: RTM; RTW
+  service_pack: no service pack; no service packs; no SP; without service pack; without service packs; without a service pack; without any service pack; without any service packs; without SP; without an SP; kein Service Pack; ohne Service Pack; ohne SP
 
 # Qualifiers such as "or later", which leave the adjacent release undetermined.
 open:

@@ -10,6 +10,7 @@
   - Will Microsoft help us work with the vendor of our third-party Exchange cluster?
   - Will Microsoft support talk to Veritas about our Exchange 2003 cluster?
   - Can we still get help from Microsoft if Exchange runs on VCS?
+  - Can PSS refer us to the vendor if it cannot reproduce the Exchange issue?
 "No":
   - Is removal of the third-party cluster a precondition for support?
   - Do we need to uninstall LifeKeeper to get help with Exchange 2019?
@@ -27,7 +28,6 @@ It depends:
   - Will Microsoft help with Exchange 2003 on Veritas Cluster Server?
   - Will Microsoft ask us to uninstall Veritas Cluster Server from Exchange SE?
   - Can Microsoft make us remove LifeKeeper from Exchange 2019?
-  - Can PSS refer us to the vendor if it cannot reproduce the Exchange issue?
   - Can Microsoft send us to Veritas if we refuse to remove it from Exchange?
   - May PSS suggest removing the third-party cluster from Exchange?
   - Can Microsoft stop helping with Exchange on Veritas Cluster Server?

@@ -114,13 +114,14 @@ def test_long_names_leave_the_reply_short(advisor):
     ],
 )
 def test_ask_begins_with_the_advice_and_names_the_command_that_gives_the_same(typed, advisor, monkeypatch, question, first):
-    """The reply takes at most 25 lines of 80 columns, and the library gives the same headline."""
+    """The advice before the letter takes at most 25 lines of 80 columns, and the library gives the same headline."""
     monkeypatch.setenv("COLUMNS", "80")
-    lines = typed(f"ask {shlex.quote(question)} --as-of {DAY}").stdout.splitlines()
+    advice, _, letter = typed(f"ask {shlex.quote(question)} --as-of {DAY}").stdout.partition("A reply that you can send")
+    lines = advice.splitlines()
     answer = advisor.ask(question, as_of=DAY).answer
     command = re.search("`supportable (.*)`", answer.notes[-1])[1]
 
-    assert lines[1].startswith(first) and answer.headline.startswith(lines[1]) and len(lines) <= 25
+    assert lines[1].startswith(first) and answer.headline.startswith(lines[1]) and len(lines) <= 25 and "Dear" in letter
     assert json.loads(typed(f"{command} --as-of {DAY} --format json").stdout)["advice"]["headline"] == answer.headline
 
 

@@ -32,7 +32,7 @@ def test_the_table_fits_one_screen_and_keeps_the_modal_verbs(typed, monkeypatch)
         "Microsoft said we don't need to uninstall LifeKeeper",
         "Microsoft says LifeKeeper is disabled",
         "Microsoft insists that we disabled LifeKeeper",
-        "Microsoft could not reproduce the issue.",
+        "Microsoft reproduced the issue on MSCS and referred us to SIOS.",
         "Microsoft wants us to show the fault on a DAG",
         "Microsoft told us to remove the agent",
         "Microsoft told us to remove LifeKeeper. They later took that back",
@@ -64,7 +64,7 @@ def test_a_guess_is_marked_and_its_case_asks_which_demand_it_was(typed):
     assert (document["advice"]["guessed"], document["advice"]["reply"], document["case"]["state"]["done"]) == (True, "", [])
     assert "hotfixes" in typed("case show c").stdout and "Dear" not in typed("case letter c").stdout
     chosen = re.search("supportable (case act .* remove)\n", typed("case next c").stdout)[1]
-    assert "did support give a ground" in typed(chosen).stdout and typed("case verify c").returncode == 0
+    assert "is there a ground" in typed(chosen).stdout and typed("case verify c").returncode == 0
 
 
 def test_the_offered_options_lead_to_the_reply_on_the_named_product(typed):
@@ -112,7 +112,7 @@ def test_a_half_read_question_gets_no_ruling_alone_or_beside_files():
     answer = Advisor().ask(f"{SYSTEM}. {said}", as_of=DAY).answer
     beside = with_words(read_files({"x.yaml": b"workload: Exchange SE\ncluster: LifeKeeper\n"}), said, today=DAY)
 
-    assert answer.demand is None and f'`supportable case advise "{SYSTEM}"`' in answer.notes[0]
+    assert (answer.demand.demand, answer.demand.reply) == ("", "") and answer.headline.startswith("What Microsoft support may do")
     assert beside.demand is None and beside.has_unclear_demand
 
 

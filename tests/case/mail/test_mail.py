@@ -171,7 +171,7 @@ def test_the_offered_demand_runs_and_the_lab_is_not_the_customers_system(typed, 
     assert "Products: Exchange SE, Windows Server 2022, SIOS LifeKeeper\n" in proposed
     assert "may do about SIOS LifeKeeper\n" in proposed
     assert "you referred us to SIOS" in typed("case advise --mail a.eml --demand refer").stdout
-    assert "remove" not in lacking and "--component" in lacking
+    assert "--demand remove" not in lacking and "remove" not in lacking.partition("No rule")[2] and "--component" in lacking
 
 
 def test_a_subject_that_states_the_demand_is_not_the_issue():

@@ -102,3 +102,20 @@ def test_no_page_gives_advice_for_the_command_line(console):
 
     found = {str(page.url): FOR_THE_COMMAND_LINE.findall(words(page.text)) for page in pages}
     assert {address: hints for address, hints in found.items() if hints} == {}
+
+
+def test_a_reported_demand_gets_its_table_and_is_saved_with_its_cluster_software(console):
+    text = "Microsoft support says remove the third-party cluster software first. We run Exchange SE on SIOS LifeKeeper"
+    home = words(console.visit("/", words=text).text)
+    saved = console.post("/deployments", words=text)
+    console.send("POST", "/deployments", status=422, json={"words": text, "answers": {"cluster.service": "none"}})
+
+    assert "may do about SIOS LifeKeeper" in home and "Save as a deployment" in home and "limited support" in home.lower()
+    assert "SIOS LifeKeeper" in words(console.visit(f"/deployments/{saved['id']}").text) and saved["answer"]["status"] == "limited"
+
+
+def test_a_ticked_ground_decides_the_ruling(console):
+    question = {"words": "Exchange SE with SIOS LifeKeeper", "demand": "refer"}
+    plain, ticked = (console.visit("/advice", **question, **boxes).text for boxes in ({}, {"not-reproduced": "true"}))
+
+    assert "It depends" in words(plain) and "Next: Engage SIOS" in words(ticked) and 'name="not-reproduced" checked' in ticked

@@ -173,11 +173,10 @@ def test_the_form_asks_what_a_mail_leaves_open(console, sender, text, shown):
 def test_a_half_read_demand_leads_to_the_table_and_a_row_to_its_reply(console):
     """The product that the text names goes along."""
     text = "Exchange SE with SIOS LifeKeeper and Sophos. Microsoft said we need not remove LifeKeeper. Can they do that?"
-    asked = console.pages.get("/", params={"words": text})
-    table = console.pages.get(unescape(re.search(r'href="(/advice\?[^"]+)"', asked.text)[1]))
+    table = console.pages.get("/", params={"words": text})
     reply = console.pages.get(unescape(re.search(r'href="([^"]*demand=refer[^"]*)"', table.text)[1]))
 
-    assert "Dear" not in asked.text + table.text and "You referred us to SIOS." in words(reply)
+    assert "Dear" not in table.text and "You referred us to SIOS." in words(reply)
 
 
 def test_the_list_shows_the_present_step_of_a_case_that_an_earlier_version_stored(console, monkeypatch):
@@ -200,7 +199,8 @@ def test_the_console_asks_about_the_providers_product_as_the_command_does(consol
     """A fault in Pacemaker involves no application, and is still Red Hat's to help with."""
     path = f"/deployments/{console.keep('related', [('site.yaml', RHEL.encode())])}/new-case"
     page = console.pages.get(path)
-    opened = console.pages.post(path, data={**offered(page, "open"), "issue": "Fencing hangs"}, follow_redirects=True)
+    opened = console.pages.post(path, data={**offered(page, "open"), "issue": "Fencing hangs", "related": "unknown"}, follow_redirects=True)
 
+    assert offered(page, "open")["related"] == "yes"
     assert "Does the issue involve a product of the vendor that handles the case?" in words(page)
     assert "Does the issue involve a product of Red Hat (Pacemaker, RHEL 9)?" in words(opened)

@@ -8,7 +8,7 @@ from supportable.answer.output.entries import LabelledEntry, describe_expiry
 from supportable.answer.output.follow_up import NO_FOLLOW_UP, FollowUp
 from supportable.answer.output.layout import entry_lines, heading_lines, indent_paragraphs, join_sections
 from supportable.answer.output.problem_words import problem_entries
-from supportable.answer.output.reply_text import describe_follow_up, release_lines
+from supportable.answer.output.reply_text import describe_follow_up, letter_lines, release_lines
 from supportable.answer.output.rule_text import Paint, procedure_lines, rule_lines
 from supportable.answer.output.servers import ServerTable
 from supportable.answer.output.stack_text import stack_lines
@@ -33,7 +33,7 @@ def full_lines(
         body = _lay_out(section, answer, width, paint)
         blocks.append(add_title(section.title, body, width, paint))
     if answer.kind != VERDICT:
-        blocks.append(release_lines(answer, width, paint))
+        blocks += [release_lines(answer, width, paint), letter_lines(answer, width)]
     return join_sections(blocks)
 
 

@@ -14,6 +14,7 @@ from supportable.answer.output.stack_text import stack_lines
 from supportable.answer.output.stack_words import describe_short_stack
 from supportable.answer.parts import PassedCheck, Rule
 from supportable.answer.status import NOT_COVERED, PROCESS
+from supportable.formatting.words import wrap_letter
 
 RULES_MAX = 3
 
@@ -55,6 +56,13 @@ def release_lines(answer: Answer, width: int, paint: Paint) -> list[str]:
     if not answer.stack:
         return []
     return [f"  {APART_FROM_QUESTION}", *stack_lines(describe_short_stack(answer, merge=False), width, paint)]
+
+
+def letter_lines(answer: Answer, width: int) -> list[str]:
+    """Return the reply to a demand of support, if there is one."""
+    if not answer.demand or not answer.demand.reply:
+        return []
+    return ["A reply that you can send:", "", *wrap_letter(answer.demand.reply, width)]
 
 
 def describe_follow_up(answer: Answer, numbers: Collection[int]) -> str:

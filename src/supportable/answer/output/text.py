@@ -9,7 +9,7 @@ from supportable.answer.output.headline import as_sentence
 from supportable.answer.output.layout import entry_lines, heading_lines, indent_paragraphs, join_sections, problem_lines
 from supportable.answer.output.next_step_words import describe_due, list_urgent_extensions
 from supportable.answer.output.reply_entries import list_open_points, offer_shorter_question, reply_entries
-from supportable.answer.output.reply_text import release_lines, reply_lines, verdict_rule_lines
+from supportable.answer.output.reply_text import letter_lines, release_lines, reply_lines, verdict_rule_lines
 from supportable.answer.output.rule_text import Paint, painter
 from supportable.answer.output.stack_text import fits_in_columns, stack_lines
 from supportable.answer.output.stack_words import describe_short_stack
@@ -24,8 +24,8 @@ def render(answer: Answer, name: str, as_of: str, width: int = 80, colour: bool 
     heading = [*heading_lines(answer, name, as_of, width, paint), *indent_paragraphs(notes, width)]
     body: list[Iterable[str]]
     if answer.demand:
-        # The headline and its notes are the whole advice.
-        body = []
+        # The headline and its notes are the advice.
+        body = [release_lines(answer, width, paint), letter_lines(answer, width)]
     elif answer.kind == VERDICT:
         heading += indent_paragraphs([entries.describe_expiry(answer), *entries.explain_limited_support(answer)], width)
         body = _verdict_sections(answer, width, paint, follow_up)

@@ -16,12 +16,13 @@ from supportable.ask.statements.named_kinds import find_named_kinds
 from supportable.ask.statements.neighbours import find_bare_makers, list_products_meant
 from supportable.evidence.phrases.idioms import blank_spans, text_of
 from supportable.evidence.phrases.matching import TokenText
-from supportable.facts.component import Component
+from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.component_tables import NameKind, Product, name_key, product_by_trace
-from supportable.facts.field_names import TOPOLOGY
+from supportable.facts.field_names import CLUSTER_SOFTWARE, TOPOLOGY
 from supportable.facts.named_components import of_product
 from supportable.facts.third_party import components_of
 from supportable.language.words import is_filler_word
+from supportable.policy.tables.products import is_added_cluster_software
 
 _PARTS_OF_A_SYSTEM = ("workload.", "nodes.os.", "nodes.hypervisor", "nodes.cloud", "cluster.service")
 _FILE_OR_MODULE = re.compile(r"(?ai)\b([\w-]{1,60})\.(?:sys|dll|ko)\b|\b([a-z0-9]+_\w+)|\b(?:module|driver) (\w+)")
@@ -90,7 +91,10 @@ def list_system_names(typed: str) -> str:
     mentions = [mention for mention in _find_mentions(typed) if not mention.product.fact]
     products = [mention.span for mention in mentions]
     first_mentions = {product.id: span for span, product in reversed(mentions)}
-    kinds = (_Span(start, end) for start, end, _ in find_named_kinds(typed, text))  # Such as "antivirus".
+    # A kind, such as "antivirus", is a name too. But beside LifeKeeper, "the third-party cluster software" is no second product.
+    has_named_software = any(is_added_cluster_software(name.meanings[0].get(CLUSTER_SOFTWARE)) for name in text.names)
+    named_kinds = find_named_kinds(typed, text)
+    kinds = [_Span(start, end) for start, end, kind in named_kinds if not (has_named_software and kind.component == CLUSTER_SERVICE)]
     separate_kinds = [kind for kind in kinds if not kind.overlaps_any(products)]
     spans = [*first_mentions.values(), *separate_kinds, *_find_parts(typed, text, products)]
     names = [typed[span.start : span.end] for span in sorted(spans) if not span.is_inside_any(spans)]

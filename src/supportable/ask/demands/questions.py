@@ -11,6 +11,7 @@ from itertools import dropwhile, pairwise, takewhile
 from re import Match
 
 from supportable.ask.demands.kinds import Demand, guess_demand
+from supportable.ask.demands.named_products import find_components
 from supportable.ask.demands.support_words import (
     categories_in,
     categories_of,
@@ -20,6 +21,8 @@ from supportable.ask.demands.support_words import (
     words_after_support,
 )
 from supportable.ask.text.posts import is_asking, sentences_of
+from supportable.evidence.names.parsing import mentions_in
+from supportable.evidence.phrases.idioms import blank_spans
 from supportable.search.query import words_of
 
 AUXILIARIES = frozenset(("may", "will", "must", "is"))
@@ -31,6 +34,8 @@ _OWN_TEST = re.compile(
     r"(?: (?:on|in) (?:(?:an?|its|their) [^.,;:?!]{1,120}?|(?-i:[A-Z]+)))?(?=[.,;:?!]|$| (?:and|so|but) )"
 )
 """A failed reproduction, with the lab in which it was tried."""
+CLAUSE_END = re.compile(r"[,;:] (?:and |but )?| (?:and|but) ")
+_UNDOING = frozenset(("but", "initially", "later", "never", "whether"))
 
 
 class Mood(Enum):
@@ -130,13 +135,32 @@ def remove_failed_reproduction(text: str) -> str:
     'They said it and sent us away.'
     """
 
-    def shorten(match: Match[str]) -> str:
-        subject = words_of(text[: match.start()])[-2:]
-        is_support = any(is_support_at(subject, index) for index in range(len(subject))) or subject[-1:] == ["it"]
-        is_own = (is_support or match["passive"]) and "customer" not in categories_in(subject)
-        return f"said{match['issue']}" if is_own else match[0]
+    return _OWN_TEST.sub(lambda match: f"said{match['issue']}" if _is_supports_test(match) else match[0], text)
 
-    return _OWN_TEST.sub(shorten, text)
+
+def _is_supports_test(match: Match[str]) -> bool:
+    subject = words_of(match.string[: match.start()])[-2:]
+    is_support = any(is_support_at(subject, index) for index in range(len(subject))) or subject[-1:] == ["it"]
+    return bool(is_support or match["passive"]) and "customer" not in categories_in(subject)
+
+
+def find_stated_grounds(text: str) -> tuple[str, ...]:
+    """Return the grounds of support that a text states, by their names in a case. Only a failed reproduction is recognised.
+
+    >>> [find_stated_grounds(f"They {words} it on MSCS.") for words in ("could not reproduce", "reproduced")]
+    [('not-reproduced',), ()]
+    """
+    match = _OWN_TEST.search(text)
+    if match is None or not _is_supports_test(match):
+        return ()
+    rest = words_of(text[: match.start()] + text[match.end() :])
+    # "They could not reproduce it at first, but now they can."
+    may_be_undone = "reproduce" in categories_in(rest) or not _UNDOING.isdisjoint(rest)
+    # Neither a third party's own test counts, nor one on its product.
+    tester = text[: match.start()].removesuffix(" support ").split()[-1:]
+    test = " ".join((*tester, match[0].partition(" without ")[0]))
+    has_third_party = any(not component.issuer for component in find_components(test))
+    return () if may_be_undone or has_third_party else ("not-reproduced",)
 
 
 def is_suggestion(text: str) -> bool:
@@ -156,6 +180,26 @@ def reports_demand(sentence: str) -> bool:
     withholds_help |= {"negation", "help", "precondition", "remove"} <= categories
     is_about_a_demand = withholds_help or is_suggestion(sentence) or remove_failed_reproduction(sentence) != sentence
     return find_speaker(words) is not None or (is_about_a_demand and mentions_support(sentence))
+
+
+def tells_of_demand(sentence: str) -> bool:
+    """Whether a sentence may tell of a demand, in any words. That is enough for the table of all demands, but not for a ruling on one.
+
+    >>> [tells_of_demand(text) for text in ("Uninstall it, says Microsoft.", "Please remove it.", "What does Microsoft say about it?")]
+    [True, True, False]
+    """
+    demand = guess_demand(sentence)
+    if is_asking(sentence):
+        return demand is not None and reports_demand(sentence)
+    # Support is the subject of a clause: "Microsoft would prefer a DAG", but not "Microsoft Exchange runs on a DAG".
+    without_names = blank_spans(sentence, [(name.start, name.end) for name in mentions_in(sentence).mentions])
+    if any(words_after_support(words_of(clause)) for clause in CLAUSE_END.split(without_names)):
+        return True
+    if demand in (None, Demand.UPDATE):
+        return reports_demand(sentence)
+    # In "Exchange is not supported", nobody acts. The word "support" is in the list of names for support too.
+    words = [word for word in words_of(sentence) if "status" not in categories_of(word)]
+    return "please" in words or reports_demand(sentence) or mentions_support(" ".join(words))
 
 
 def mentions_support(text: str) -> bool:

@@ -17,7 +17,7 @@ from typing import NamedTuple
 from supportable.ask.demands import questions
 from supportable.ask.demands.kinds import TAKE_OFF, Demand, guess_demand
 from supportable.ask.demands.named_products import find_components, list_system_names
-from supportable.ask.demands.support_words import categories_of, words_after_support
+from supportable.ask.demands.support_words import categories_in, categories_of, words_after_support
 from supportable.ask.deployments.reading import deployment_of_words, parse
 from supportable.ask.statements.named_kinds import find_named_kinds
 from supportable.ask.text.posts import is_asking, sentences_of
@@ -76,7 +76,6 @@ _REWRITES = (
     (TAKE_OFF, r"remove \1"),
 )
 _CLOSING_CATEGORIES = frozenset(("may", "must", "is", "support", "customer", "that", "tell", "entitled", "filler"))
-_CLAUSE_END = re.compile(r"[,;:] (?:and |but )?| (?:and|but) ")
 
 
 class SplitReport(NamedTuple):
@@ -96,30 +95,35 @@ def split_report(text: str) -> SplitReport:
     support_text: list[str] = []
     for index, sentence in enumerate(sentences_of(text)):
         if questions.reports_demand(sentence) or questions.asks_if_support_may(sentence):
-            opening, rest = _split_opening(sentence)
-            if opening:
-                system.append(opening)
+            description, rest = _split_sentence(sentence)
+            if description:
+                system.append(description)
             support_text.append(rest)
             continue
         may_be_about_support = bool(support_text) or (index > 0 and questions.mentions_support(sentence))
-        if may_be_about_support and not _only_describes(sentence):
+        if may_be_about_support and not only_describes(sentence):
             support_text.append(sentence)
         else:
             system.append(sentence)
     return SplitReport(" ".join(system), " ".join(support_text))
 
 
-def _split_opening(sentence: str) -> SplitReport:
-    """Split a description of the system from the start of a sentence that goes on with what support said."""
-    for end in _CLAUSE_END.finditer(sentence):
+def _split_sentence(sentence: str) -> SplitReport:
+    """Split a description of the system from the start or the end of a sentence on what support said."""
+    for end in questions.CLAUSE_END.finditer(sentence):
         opening, rest = sentence[: end.start()], sentence[end.end() :]
         if words_after_support(words_of(rest)) is not None:
-            is_system = not questions.reports_demand(opening) and _only_describes(opening)
+            is_system = not questions.reports_demand(opening) and only_describes(opening)
             return SplitReport(opening, rest) if is_system else SplitReport("", sentence)
+        # "They told us to remove it, we run Exchange SE", but not "They told us to remove Veeam, Sophos and CrowdStrike".
+        is_about_us = "customer" in categories_in(words_of(rest)[:1]) and not guess_demand(rest)
+        if is_about_us and questions.reports_demand(opening) and only_describes(rest):
+            return SplitReport(rest, f"{opening}.")
     return SplitReport("", sentence)
 
 
-def _only_describes(text: str) -> bool:
+def only_describes(text: str) -> bool:
+    """Whether a text describes a system, with no question and no unread word."""
     parsed = parse(text)
     return bool(parsed.deployment.parsed_phrases) and not parsed.quotations and not is_asking(text)
 
@@ -132,7 +136,7 @@ def read_whole_demand(text: str) -> Demand | None:
     """
     system, support_text = split_report(text)
     sentences = sentences_of(_without_closing(support_text))
-    if len(sentences) != 1 or not all(map(_only_describes, sentences_of(system)[1:])):
+    if len(sentences) != 1 or not all(map(only_describes, sentences_of(system)[1:])):
         return None
     sentence = questions.remove_failed_reproduction(sentences[0])
     opening = _AUXILIARY if sentence == sentences[0] else _AFTER_OWN_TEST
@@ -184,7 +188,7 @@ def _find_names(system: str, sentence: str) -> dict[str, set[str]]:
     name_parts = {word for words in names for word in words}
     first_words = {words[0] for words in names}
     # Beside words that were not read, "it" may be anything.
-    is_it_clear = not system or _only_describes(system)
+    is_it_clear = not system or only_describes(system)
     nouns = {word for word in words_of(system) if "product" in categories_of(word)}
     platforms = {word for hypervisor in hypervisors for word in words_of(hypervisor.name)}
     makers = {program.maker.lower() for program in programs}

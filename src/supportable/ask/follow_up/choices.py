@@ -6,12 +6,17 @@ field are offered. A family is all releases of one product.
 
 from collections.abc import Iterable, Sequence
 
+from supportable.errors import UsageError
 from supportable.evidence.names import name_of
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.evidence.names.parsing import mentions_in
+from supportable.evidence.plain_values import Answers, with_answers
+from supportable.facts.deployment import deployment_of
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_WORKLOAD_RELEASE, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import KnownValues, fits
 from supportable.facts.short_term import long_term_only
 from supportable.policy.tables.choices import Choice, choices_of
+from supportable.policy.tables.products import is_added_cluster_software
 
 _APPLICATION_RELEASE_FIELDS = (WORKLOAD_RELEASE, NODE_WORKLOAD_RELEASE)
 _NEWEST_COUNT = 4
@@ -28,7 +33,7 @@ def choices_for(field: str, known: KnownValues) -> tuple[Choice, ...]:
         return ()
     entry = next((entry for entry in choices_of(field) if fits(entry.when, known)), None)
     if entry is not None and entry.options:
-        return entry.options
+        return tuple(option for option in entry.options if field == CLUSTER_SOFTWARE or not _needs_other_cluster(option, known))
     if FIELDS[field].kind == "boolean":
         return Choice("yes", {field: True}), Choice("no", {field: False})
     if entry is not None:
@@ -39,6 +44,27 @@ def choices_for(field: str, known: KnownValues) -> tuple[Choice, ...]:
         if topologies:
             return topologies
     return _name_choices(field, _list_values(field, (), known))
+
+
+def _needs_other_cluster(option: Choice, known: KnownValues) -> bool:
+    """Whether an option, such as a single server or a DAG, contradicts a third party's cluster software that is known."""
+    software = known.get(CLUSTER_SOFTWARE)
+    if not is_added_cluster_software(software):
+        return False
+    implied = {field: value for mention in mentions_in(option.text).mentions for field, value in mention.implied.items()}
+    return {**implied, **option.facts}.get(CLUSTER_SOFTWARE, software) != software
+
+
+def refuse_conflict(known: KnownValues, answers: Answers) -> None:
+    """Raise `UsageError` if answers replace a third party's cluster software that is known. That would hide its limited support."""
+    software = known.get(CLUSTER_SOFTWARE)
+    # "other" is such software without its name.
+    if not answers or software == "other" or not is_added_cluster_software(software):
+        return
+    answered = with_answers(deployment_of("", {}), {field: value for field, value in answers.items() if "cluster" in field})
+    if answered.values.get(CLUSTER_SOFTWARE, software) != software:
+        message = f"the answer gives other cluster software than {name_of(CLUSTER_SOFTWARE, str(software))}, which the system runs"
+        raise UsageError(message, hint="these two values conflict; correct one of them")
 
 
 def has_options(field: str) -> bool:

@@ -19,7 +19,7 @@ from supportable.answer.notes.hints import how_to_find
 from supportable.answer.parts import OpenQuestion
 from supportable.answer.problems.sentences import question_of
 from supportable.answer.status import NOT_COVERED, OPEN, POINT, SUPPORTED, VERDICT
-from supportable.ask.follow_up.choices import choices_for, has_options
+from supportable.ask.follow_up.choices import choices_for, has_options, refuse_conflict
 from supportable.ask.follow_up.command_replies import read_output, takes_output
 from supportable.ask.follow_up.trap_choices import ANY_TRUE, deny_all, find_fault_field, has_two_node_fault, list_faults, pick_choices
 from supportable.errors import UsageError
@@ -102,7 +102,10 @@ class NextQuestion(NamedTuple):
         as in a deployment file.
         """
         with use_only(self.vocabularies):
-            return self._read(said.text if isinstance(said, Choice) else said, any_application)
+            facts = self._read(said.text if isinstance(said, Choice) else said, any_application)
+            if self.field != CLUSTER_SOFTWARE:
+                refuse_conflict(self.known, facts)
+            return facts
 
     def _read(self, said: Value | None, any_application: bool) -> dict[str, Value | None]:
         """Try in this order: "don't know", a choice, output of several lines, words, output of one line."""
@@ -323,7 +326,11 @@ def _remaining_questions(answer: Answer, known: KnownValues, answers: Answers) -
 def _list_opening_questions(answer: Answer, known: KnownValues) -> Iterator[OpenQuestion]:
     """Yield the questions to ask before the operating system and cluster software, because they narrow those down."""
     if answer.only_rule is None and asks_for_identity(answer.questions):
-        yield from (OpenQuestion(entry.text, (entry.field,), "") for entry in first_questions() if fits(entry.when, known))
+        for entry in first_questions():
+            # On a third party's cluster software, none of Exchange's own designs is left to choose.
+            is_moot = has_options(entry.field) and not choices_for(entry.field, known)
+            if fits(entry.when, known) and not is_moot:
+                yield OpenQuestion(entry.text, (entry.field,), "")
 
 
 def find_waiting_rule(judgement: Judgement, field: str, involved: Collection[str]) -> str:

@@ -38,6 +38,7 @@ from supportable.ask.text.text_form import TextForm, asks_if_supported, asks_som
 from supportable.evidence.phrases.idioms import text_of
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, ParsedPhrase
+from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.fields import FIELDS, topics_in
 from supportable.language.phrases import END_OF_SUPPORT
 from supportable.language.tokens import NUMBERS
@@ -45,6 +46,7 @@ from supportable.policy.engine.clauses import Clause, Pack, fields_in
 from supportable.policy.engine.compile import CODE_TRUE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Compiled
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
+from supportable.policy.tables.products import is_added_cluster_software
 from supportable.search.index import Index
 from supportable.search.query import SearchQuery, search_word_list, words_of
 from supportable.search.ranking import Hit, SearchResult
@@ -116,6 +118,11 @@ def has_valid_rows(asked: JudgedQuestion, doubt: WithholdReason | None, failures
     if asked.search_result.query.is_long_post or names_a_document:
         return False
     if asked.parsed.unreadable_dates or asked.parsed.is_cut or asked.decision.newer:
+        return False
+    # "Exchange SE on LifeKeeper. The cluster service fails.": without the unread name, the rows would be those of another cluster.
+    unread = text_of(" ; ".join(asked.decision.typed_words.not_understood))
+    has_lost_software = any(is_added_cluster_software(name.meanings[0].get(CLUSTER_SOFTWARE)) for name in unread.names)
+    if has_lost_software and not is_added_cluster_software(asked.parsed.deployment.values.get(CLUSTER_SOFTWARE)):
         return False
     return bool(asked.decision.stack) and failures == asked.decision.problems
 

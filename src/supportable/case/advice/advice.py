@@ -17,7 +17,7 @@ from supportable.answer.output.unchecked_words import find_clauses
 from supportable.ask.demands.kinds import SUGGESTION, Demand
 from supportable.ask.demands.questions import Mood
 from supportable.case.advice.advice_reply import reply_to
-from supportable.case.advice.advice_words import CitedRule, cited_rule, list_expectations, write_headline
+from supportable.case.advice.advice_words import CitedRule, cited_rule, describe_next_step, list_expectations, write_headline
 from supportable.case.advice.alternatives import Alternative, alternatives_to
 from supportable.case.advice.choices import NO_MAIL_DOUBTS, Choice, MailDoubts, describe_open_choices, product_choices, vendor_choices
 from supportable.case.advice.related import list_related, state_before
@@ -25,6 +25,7 @@ from supportable.case.advice.support_process import Situation, situation_of, ven
 from supportable.case.advice.unnamed_products import settle_maker
 from supportable.case.duties.actions import ACT_BY_DEMAND, ACTS, PROVIDER
 from supportable.case.duties.components import is_of_a_component, needs_component
+from supportable.case.duties.grounds import parse_grounds
 from supportable.case.duties.new_facts import with_components
 from supportable.case.duties.rules import Duty
 from supportable.case.duties.ruling import Allowed, ruling_on
@@ -73,6 +74,9 @@ class DemandAdvice(NamedTuple):
     as_of: str
     alternatives: tuple[Alternative, ...] = ()
     choices: tuple[Choice, ...] = ()
+    grounds: tuple[str, ...] = ()
+    """The grounds that support gave, by their names in a case. With any, `next_step` says what the customer does now."""
+    next_step: str = ""
 
     def __repr__(self) -> str:
         return f"<DemandAdvice {self.allowed}: {self.headline!r}>"
@@ -124,6 +128,7 @@ def advise(
     only_disabling: bool = False,
     only_suggested: bool = False,
     asked: Mood | None = None,
+    grounds: Sequence[str] = (),
 ) -> DemandAdvice:
     """Advise on a `Demand`, or on an action of support. `packs` must be selected for the question's date. Nothing is stored.
 
@@ -131,7 +136,7 @@ def advise(
     removal. If a question was `asked`, the headline begins with the answer to it.
     """
     subject = find_subject(reading, question, packs, component, issuer, doubts)
-    reading, situation, doubts = subject.reading, subject.situation, subject.doubts
+    reading, situation, doubts = subject.reading, subject.situation._replace(grounds=parse_grounds(grounds)), subject.doubts
     selected_component = situation.component_or_default
     act = find_act(demand, situation.duties, selected_component)
     has_rule_on_suggestions = any(duty.clause.act == SUGGESTION and duty.applies is TRUE for duty in situation.duties)
@@ -140,9 +145,9 @@ def advise(
     unread = list_not_understood(reading)
     if situation.component is None and not doubts.named and needs_component("acted", {"act": act}):
         raise _no_component_error((*doubts.unknown, *unread), find_mentioned_software(reading.deployment))
-    ruling = ruling_on(situation.duties, state_before(act), act, selected_component)
+    ruling = ruling_on(situation.duties, state_before(act, situation.grounds), act, selected_component)
     vendor = issuer_name(situation.issuer)
-    related = list_related(situation.duties, ruling)[:RELATED_MAX]
+    related = list_related(situation, ruling)[:RELATED_MAX]
     alternatives = alternatives_to(act, situation, only_disabling=only_disabling)
     advice = DemandAdvice(
         allowed=ruling.allowed,
@@ -160,6 +165,8 @@ def advise(
         not_understood=unread,
         as_of=question.as_of,
         alternatives=alternatives,
+        grounds=situation.grounds,
+        next_step=describe_next_step(ruling, situation),
     )
     choices = list_choices(subject, packs, issuer, needs_product=is_of_a_component("acted", {"act": act}))
     return _ask_to_choose(choices, advice) if choices else advice
@@ -187,7 +194,7 @@ def _ask_to_choose(choices: tuple[Choice, ...], advice: DemandAdvice) -> DemandA
     """Return the advice without anything that rests on a guess."""
     candidates = (advice.component, *advice.other_components) if advice.component else ()
     bare_advice = advice._replace(rules=(), related=(), expect=(), alternatives=(), reply="", component=None, other_components=candidates)
-    return bare_advice._replace(allowed=Allowed.UNKNOWN, headline=describe_open_choices(choices), choices=choices)
+    return bare_advice._replace(allowed=Allowed.UNKNOWN, headline=describe_open_choices(choices), choices=choices, next_step="")
 
 
 def _with_users_name(situation: Situation, reading: Reading, typed_component: Component | str) -> Situation:

@@ -12,12 +12,12 @@ from supportable.answer.age import age_warnings
 from supportable.answer.output.headline import as_sentence
 from supportable.answer.status import LIMITED, NOT_SUPPORTED
 from supportable.case.advice.advice import DemandAdvice
-from supportable.case.advice.advice_words import CitedRule
+from supportable.case.advice.advice_words import CitedRule, note_grounds
 from supportable.case.advice.choices import Choice
 from supportable.case.duties.ruling import Allowed
 from supportable.case.mail.mail_facts import MailFacts
 from supportable.evidence.names import issuer_name
-from supportable.formatting.words import printable, wrap_lines
+from supportable.formatting.words import printable, wrap_letter, wrap_lines
 
 LINES_MAX = 20
 """The lines before the reply."""
@@ -41,6 +41,7 @@ def advice_to_json(advice: DemandAdvice) -> dict[str, Any]:
         values[field] = [record._asdict() for record in values[field]]
     values["allowed"] = str(advice.allowed)
     values["expect"] = list(advice.expect)
+    values["grounds"] = list(advice.grounds)
     values["component"] = advice.component.plain() if advice.component else None
     values["other_components"] = [component.plain() for component in advice.other_components]
     values["not_understood"] = list(advice.not_understood)
@@ -48,23 +49,28 @@ def advice_to_json(advice: DemandAdvice) -> dict[str, Any]:
 
 
 def render_advice(advice: DemandAdvice, width: int, mail: MailFacts | None = None, *, full: bool = False) -> str:
-    """Return the advice for a terminal. The reply is not indented, so that it can be copied."""
+    """Return the advice for a terminal."""
     lines = wrap_lines(printable(advice.headline), width, 0, 2)
     if advice.choices:
         return "\n".join([*lines, *choice_lines(advice.choices), ""])
+    lines += [line for note in ground_notes(advice) for line in wrap_lines(printable(note), width, 0, 2)]
     items = list(_list_items(advice, width, full=full))
     if full:
         lines += _with_headings(items)
         if mail:
             lines += ["", *mail_lines(mail, width)]
     else:
-        closing = ["", *wrap_lines("Your support agreement takes precedence. All rules and steps: `--full`.", width, 0, 2)]
+        hint = " If support gave a reason: `--ground`." if advice.allowed is Allowed.DEPENDS and not advice.grounds else ""
+        closing = ["", *wrap_lines(f"Your support agreement takes precedence. All rules and steps: `--full`.{hint}", width, 0, 2)]
         lines += [*_fit_items(items, LINES_MAX - len(lines) - len(closing) - 1), *closing]
     if advice.reply:
-        lines += ["", f"{reply_title(advice)}:", ""]
-        for line in advice.reply.splitlines():
-            lines += wrap_lines(line, width, rest=2 if line.startswith("- ") else 0) or [""]
+        lines += ["", f"{reply_title(advice)}:", "", *wrap_letter(advice.reply, width)]
     return "\n".join([*lines, ""])
+
+
+def ground_notes(advice: DemandAdvice) -> list[str]:
+    """Return the sentences below the headline on support's grounds: how they were understood, and what to do next."""
+    return [*note_grounds(advice.grounds, advice.component), f"Next: {advice.next_step}"] if advice.next_step else []
 
 
 def choice_lines(choices: Sequence[Choice]) -> list[str]:
@@ -142,7 +148,7 @@ def _list_warnings(advice: DemandAdvice) -> Iterator[str]:
 
 def reply_title(advice: DemandAdvice) -> str:
     """Return the heading of the reply. For "it depends", the reply asks for grounds that support may already have given."""
-    condition = ", unless support has already given its grounds" if advice.allowed is Allowed.DEPENDS else ""
+    condition = ", unless support has already given its grounds" if advice.allowed is Allowed.DEPENDS and not advice.grounds else ""
     return f"A reply that you can send{condition}"
 
 

@@ -16,6 +16,7 @@ from supportable.case.advice.alternatives import Alternative
 from supportable.case.advice.related import list_related
 from supportable.case.advice.support_process import Situation
 from supportable.case.duties.actions import ASSIST, HELP, PROVIDER, REFERRAL, demand_kind_of, is_harmless, refused_by
+from supportable.case.duties.grounds import describe_grounds
 from supportable.case.duties.objections import is_permission
 from supportable.case.duties.ruling import Allowed, Ruling
 from supportable.case.letters.reply_phrases import COOPERATION, ON_WHAT_TERMS, REMOVAL_AS_CONDITION, questions_about, what_support_did
@@ -41,16 +42,21 @@ def reply_to(
     if is_harmless(act):
         return ""
     full_component = situation.component_or_default
+    # Nobody asks why help has ended after being told. What is left is the way to the product's maker.
+    has_help_ended = bool(situation.grounds) and ruling.allowed is Allowed.YES and refused_by(act) == HELP
+    asked_about = full_component.referral if has_help_ended else act
     # Until the reply is short enough, drop offers from the end; then cut the names further, and try again with all offers.
     for name_words, offer_count in product(_NAME_WORDS, range(len(offers), -1, -1)):
         component = full_component._replace(
             product=first_words(full_component.product, name_words), maker=first_words(full_component.maker, name_words)
         )
         reference = f"In ticket {first_words(ticket, 2)}, you" if ticket else "You"
-        questions = questions_about(act, component, has_offer=offer_count > 0, only_disabling=only_disabling)
+        questions = questions_about(asked_about, component, has_offer=offer_count > 0, only_disabling=only_disabling)
+        understood = [f"We understand from you that {describe_grounds(situation.grounds, component)}."] if situation.grounds else []
         paragraphs = [
             f"Dear {first_words(vendor, 4)} Support,",
             f"{reference} {what_support_did(act, component, only_disabling=only_disabling)}.",
+            *understood,
             *_write_body(ruling, act, situation, component, questions),
             *_write_offers(offers[:offer_count]),
             "Kind regards",
@@ -127,7 +133,7 @@ def _ask_to_reconsider(ruling: Ruling, act: str, situation: Situation, component
         return
     # Support made the removal a condition for help. The mail admits that it may still request the removal later.
     yield component.fill("Please continue troubleshooting with {component} in place for now.")
-    requests = filter(is_request_for_removal, list_related(situation.duties, ruling))
+    requests = filter(is_request_for_removal, list_related(situation, ruling))
     conditional_requests = (duty for duty in requests if duty.is_quoted and duty.unmet)
     later_request = next(conditional_requests, None)
     if later_request is not None:

@@ -15,6 +15,7 @@ from supportable.ask.demands.questions import Mood
 from supportable.case.advice.related import list_related, state_before
 from supportable.case.advice.support_process import Situation
 from supportable.case.duties import actions
+from supportable.case.duties.grounds import GROUNDS, describe_grounds
 from supportable.case.duties.objections import is_disclaimer, is_permission
 from supportable.case.duties.rules import DutyStatus, describe_conditions, duty_statuses
 from supportable.case.duties.ruling import Allowed, Ruling
@@ -23,6 +24,7 @@ from supportable.case.letters.reply_phrases import REMOVAL_AS_CONDITION
 from supportable.case.short_texts import one_line
 from supportable.case.words import MODAL_VERBS, duty_sentence, replaced_note, the_party
 from supportable.evidence.names import issuer_name
+from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.truth import TRUE
 from supportable.formatting.words import source_age_in_words
 from supportable.policy.engine.clauses import BINDING_MODALITIES
@@ -75,7 +77,7 @@ def cited_rule(duty: DutyStatus, situation: Situation) -> CitedRule:
         quotation=cite_clause(clause, pack).quote,
         document=document.title,
         address=address_of(document),
-        revision="; ".join(filter(None, (describe_revision(document), CONFIDENCE_WORDS[clause.confidence]))),
+        revision="; ".join(filter(None, (document.author, describe_revision(document), CONFIDENCE_WORDS[clause.confidence]))),
         our_reading=clause.our_reading,
         note=replaced_note(clause, pack) or undecided or too_new or second_hand,
         source_age=source_age_in_words(document.last_current[:4], document.final),
@@ -126,7 +128,7 @@ def write_headline(ruling: Ruling, act: str, situation: Situation, *, asked: Moo
         case Allowed.DEPENDS:
             text = _say_depends(ruling.deciding, act, vendor, action, situation)
         case Allowed.UNKNOWN:
-            text = _say_unknown(list_related(situation.duties, ruling), act, vendor, action)
+            text = _say_unknown(list_related(situation, ruling), act, vendor, action)
     end_is_the_reason = ruling.allowed is Allowed.YES and ruling.deciding[0].clause.life_cycle
     if end_is_the_reason and denial:
         text = f"{text}. {situation.end_of_support}".rstrip(". ")
@@ -180,7 +182,11 @@ def _say_yes(permit: DutyStatus, vendor: str, act: str, action: str, situation: 
         basis = ", by an undated copy of its policy"
     verb = MODAL_VERBS[clause.modality] if actions.is_harmless(act) else "may"
     # The rule may allow more than was asked about: to require, and not only to request.
-    return f"Yes{basis}: {vendor} {verb} {actions.act_words(clause.act, situation.component_or_default)}"
+    allowed = actions.act_words(clause.act, situation.component_or_default)
+    # The user has only support's word for its grounds.
+    needed = [ground for ground in situation.grounds if GROUNDS[ground] in clause.when]
+    condition = f", if {describe_grounds(needed, situation.component_or_default)}" if needed else ""
+    return f"Yes{basis}: {vendor} {verb} {allowed}{condition}"
 
 
 def _say_no(ruling: Ruling, vendor: str, act: str, situation: Situation) -> str:
@@ -189,7 +195,7 @@ def _say_no(ruling: Ruling, vendor: str, act: str, situation: Situation) -> str:
         # The rule's own sentence has its limits and conditions, some of which may only be assumed.
         return f"No, within the limits of this rule: {_describe_rule(duty, situation).rstrip('.')}"
     if act == REMOVAL_AS_CONDITION:
-        related = list_related(situation.duties, ruling)
+        related = list_related(situation, ruling)
         later = ", but may request it later" if any(map(is_request_for_removal, related)) else ""
         return f"No: {vendor} says that removing {situation.component_or_default.name} is no precondition for help{later}"
     return f"No: {vendor} says that it {MODAL_VERBS[duty.clause.modality]} {actions.act_words(act, situation.component_or_default)}"
@@ -224,9 +230,29 @@ def _say_unknown(related: Sequence[DutyStatus], act: str, vendor: str, action: s
     return f"Unknown: no rule is known that says whether {vendor} may {action}"
 
 
+def note_grounds(grounds: Sequence[str], component: Component | None) -> list[str]:
+    """Return the sentence that shows how support's grounds were understood, if it gave any."""
+    return [f"Support's grounds, as understood: {describe_grounds(grounds, component or CLUSTER_SERVICE)}."] if grounds else []
+
+
+def describe_next_step(ruling: Ruling, situation: Situation) -> str:
+    """Return what the customer does about a demand for which support gave grounds; "" without grounds, or if it burdens nobody."""
+    if not situation.grounds or actions.is_harmless(ruling.act):
+        return ""
+    if ruling.allowed is not Allowed.YES:
+        step = "These grounds do not show that support may do that, so send the reply."
+    elif actions.demand_kind_of(ruling.act) == actions.REMOVAL:
+        step = "Remove {component}, or tell support that you keep it and engage {maker}."
+    elif actions.demand_kind_of(ruling.act) == actions.REFERRAL or actions.refused_by(ruling.act):
+        step = "Engage {maker} yourself, with support's findings."
+    else:
+        step = "Agree on the details with support."
+    return situation.component_or_default.fill(step)
+
+
 def list_expectations(situation: Situation, act: str, shown: Sequence[DutyStatus], allowed: Allowed) -> tuple[str, ...]:
     """Return what the provider still owes, and what the customer may do about the component, apart from the duties already `shown`."""
-    not_shown = [duty for duty in duty_statuses(situation.duties, state_before(act)) if duty not in shown]
+    not_shown = [duty for duty in duty_statuses(situation.duties, state_before(act, situation.grounds)) if duty not in shown]
     duties = [duty for duty in not_shown if _is_assurance(duty, act)]
     if allowed is Allowed.UNKNOWN or actions.refused_by(act) == actions.HELP:
         # Our reading that help is owed would answer what the headline leaves open.

@@ -6,7 +6,7 @@ Each public function here rewrites that reply for one kind of question:
 - `with_advice`: about a demand, as in "Can Microsoft make us remove LifeKeeper from Exchange 2019?"
 - `with_point_answer`: about one step of the vendor's procedure, as in "Will Microsoft try to reproduce an Exchange issue on
   LifeKeeper?"
-- `with_table_hint`: about a demand that was not wholly understood.
+- `with_table`: about a demand that was not wholly understood, as in "Microsoft wants LifeKeeper gone from our Exchange SE".
 """
 
 from collections.abc import Sequence
@@ -17,30 +17,37 @@ from supportable.answer.parts import AskedDemand, Rule
 from supportable.answer.status import LIMITED, NOT_SUPPORTED, PROCESS, VERDICT
 from supportable.answer.steps.put_into_words import ReplyFrame
 from supportable.ask.demands.kinds import DEMAND_WORDS, SUGGESTION, Demand
-from supportable.ask.demands.named_products import find_components, list_system_names
 from supportable.ask.demands.procedure_questions import ProcedureQuestion
-from supportable.ask.demands.questions import find_asked_vendor, find_mood, is_suggestion
+from supportable.ask.demands.questions import find_asked_vendor, find_mood, find_reported_demand, find_stated_grounds, is_suggestion
 from supportable.ask.demands.support_words import find_demanding_vendor
-from supportable.ask.demands.whole_text import split_report
+from supportable.ask.replying.procedures import LEADING_HITS
 from supportable.ask.replying.replies import Reply, withhold_verdict
+from supportable.ask.text.posts import is_asking, sentences_of
 from supportable.case.advice.advice import DemandAdvice, advise
+from supportable.case.advice.advice_forms import ground_notes
 from supportable.case.advice.advice_in_words import component_meant
 from supportable.case.advice.asked_system import read_system
 from supportable.case.advice.point_answers import answer_point
+from supportable.case.advice.reported import read_report
 from supportable.case.advice.support_process import situation_of
+from supportable.case.advice.table import DemandTable, make_table
+from supportable.case.advice.table_forms import remarks
 from supportable.case.duties.ruling import Allowed
-from supportable.case.letters.reply_phrases import questions_about
 from supportable.case.printed_commands import case_command
 from supportable.case.short_texts import first_words
 from supportable.errors import SupportableError
-from supportable.facts.component import CLUSTER_SERVICE
+from supportable.evidence.read import Reading
+from supportable.facts.field_names import CLUSTER_SOFTWARE
+from supportable.facts.third_party import components_of
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
+from supportable.policy.tables.products import is_added_cluster_software
 
 
 def with_advice(reply: Reply, typed_text: str, demand: Demand, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
     """Put the advice first in the reply to a question. The reply stays as it is if the words do not name enough for advice."""
     issuer = find_demanding_vendor(typed_text)
+    is_asked = any(map(is_asking, sentences_of(typed_text)))
     try:
         system = read_system(reply, typed_text, question, packs)
         component = component_meant(system.named, system.reading, question, packs, issuer)
@@ -52,37 +59,47 @@ def with_advice(reply: Reply, typed_text: str, demand: Demand, question: PolicyQ
             component=component,
             issuer=issuer,
             only_suggested=is_suggestion(typed_text),
-            asked=find_mood(typed_text),
+            asked=find_mood(typed_text) if is_asked else None,
+            grounds=find_stated_grounds(typed_text),
         )
     except SupportableError:
         return reply
-    # A status is shown only if the whole question was read as a system. Its names alone may describe another one.
-    decision = withhold_verdict(reply.decision, ())
-    if system.is_read_whole:
-        decision = decision._replace(status=reply.decision.status, problems=reply.decision.problems, assumed=reply.decision.assumed)
-
+    if advice.allowed is Allowed.UNKNOWN and not (is_asked or advice.component or advice.choices):
+        return reply  # "Microsoft told us to update SQL Server 2016": no rule is about that, but there is a verdict on the system.
     kind = SUGGESTION if advice.act == SUGGESTION else demand
     # The printed command needs `--component` only to choose among several.
     component_option = component if advice.other_components else ""
-    asked_demand = AskedDemand(kind, system.description, component_option, issuer)
+    asked_demand = AskedDemand(kind, system.description, component_option, issuer, advice.grounds, advice.reply)
     advice = advice._replace(headline=system.qualify(advice.headline))
-    return Reply(reply.judgement, decision, _lead_with(advice, reply.frame, asked_demand))
+    notes = [f"The demand was read as: {DEMAND_WORDS[kind]}.", *ground_notes(advice), *_write_notes(advice, reply.frame.passages)]
+    offer = "If support gave a reason, add `--ground` to" if advice.allowed is Allowed.DEPENDS else "For all rules and steps"
+    return _lead_with(reply, system.reading, advice, notes, asked_demand, f"{offer}: `{_write_command(asked_demand)}`")
 
 
-def with_table_hint(reply: Reply, typed_text: str, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
-    """Add to the ordinary reply that a demand was only half read, and the command that shows all rulings."""
-    description, _ = split_report(typed_text)
+def with_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
+    """Put the rulings on all kinds of demand first in a reply, which stays as it is if no rule is about a product of its system."""
+    grounds = find_stated_grounds(typed_text)
     try:
-        names = read_system(reply, typed_text, question, packs).description
+        report = read_report(typed_text, question, packs, for_table=True)
+        table = make_table(report.reading, question, packs, component=report.component, issuer=report.issuer, grounds=grounds)
     except SupportableError:
-        names = ""
-    has_all_products = set(find_components(typed_text)) <= set(find_components(description))
-    is_all_described = has_all_products and bool(list_system_names(description))
-    system = description.rstrip(".") if is_all_described else list_system_names(names)
-    note = f"Find support's demand among what it may and may not do: `{case_command('advise', system or 'SYSTEM')}`"
-    # A "Yes" or "No" about the system would pass for a ruling.
-    frame = reply.frame._replace(opening="", continues_opening=False, notes=(note, *reply.frame.notes), command_notes=(note,))
-    return reply._replace(frame=frame)
+        return reply
+    likely_demand = SUGGESTION if is_suggestion(typed_text) else find_reported_demand(typed_text)
+    # "Microsoft says that SQL Server 2022 on VMware needs more memory" may be no demand at all, and keeps its verdict.
+    is_about_cluster = is_added_cluster_software(report.reading.deployment.values.get(CLUSTER_SOFTWARE))
+    is_surely_about_support = bool(likely_demand) or reply.frame.kind == PROCESS or is_about_cluster
+    if not (is_surely_about_support and (table.known or table.choices)):
+        return reply
+    component_option = report.component if table.other_components else ""
+    asked_demand = AskedDemand("", report.description, component_option, report.issuer, grounds)
+    # "They told us to remove it. What if we say no?": the rules that search found may answer what the table does not.
+    has_question = reply.frame.kind != VERDICT and any(map(is_asking, sentences_of(typed_text)))
+    notes = [f"Closest rule: {rule.text}" for rule in reply.frame.passages[:LEADING_HITS] if has_question]
+    notes += [*(f"`{row.demand}`: {row.text}" for row in table.known), " ".join(table.notes), *remarks(table)]
+    notes += [f"Source: {address}" for address in table.sources]
+    example = asked_demand._replace(demand=table.choose_example(likely_demand))
+    offer = f"For a reply to send, choose what support told you, as in: `{_write_command(example)}`"
+    return _lead_with(reply, report.reading, table, notes, asked_demand, offer)
 
 
 def with_point_answer(reply: Reply, typed_text: str, point: ProcedureQuestion, question: PolicyQuery, packs: Sequence[Compiled]) -> Reply:
@@ -113,54 +130,38 @@ def with_point_answer(reply: Reply, typed_text: str, point: ProcedureQuestion, q
 def _write_command(asked_demand: AskedDemand) -> str:
     options = {"--demand": asked_demand.demand, "--component": asked_demand.component, "--issuer": asked_demand.issuer}
     given_options = [(option, value) for option, value in options.items() if value]
+    given_options += [("--ground", ground) for ground in asked_demand.grounds]
     return case_command("advise", asked_demand.words or "SYSTEM", *chain.from_iterable(given_options))
 
 
 def _write_notes(advice: DemandAdvice, passages: Sequence[Rule]) -> list[str]:
-    """Return the first source, what to reply, and what was left out."""
-    notes = _cite_first_source(advice, passages)
+    """Return the first source, what was left out, and what is wrong with the system."""
+    notes = []
+    if first := next((rule for rule in (*advice.rules, *advice.related) if rule.document), None):
+        label = "" if advice.rules else "Related: "
+        quotation = f'"{first.quotation}" ' if first.quotation else ""
+        # `--full` lists the closest rules, and should show the same sentence.
+        sentence = next((passage.text for passage in passages if passage.clause == first.rule and not first.note), first.text)
+        notes.append(f"Our reading: {first.text}" if first.our_reading else f"{label}{sentence}")
+        notes.append(f"Source: {quotation}({first.document}, {first.address})")
     if advice.allowed is Allowed.DEPENDS:
         notes += [f"Or: {rule.text}" for rule in advice.rules[1:] if not rule.our_reading]
-    questions = " ".join(questions_about(advice.act, advice.component or CLUSTER_SERVICE)[:2])
-    opening = "Quote the source, and ask" if advice.allowed is Allowed.NO else "Offer to cooperate, and ask"
-    notes.append(f"What to reply: {opening}: {questions}")
     if advice.not_understood:
         notes.append(f"Unchecked: {first_words(', '.join(advice.not_understood), 8)}.")
+    if advice.status in (NOT_SUPPORTED, LIMITED):
+        notes.append(f"The system: {as_sentence(advice.system)}")
     return notes
 
 
-def _cite_first_source(advice: DemandAdvice, passages: Sequence[Rule]) -> list[str]:
-    """Return the sentence and the source of the first rule that has a document."""
-    rule = next((rule for rule in (*advice.rules, *advice.related) if rule.document), None)
-    if rule is None:
-        return []
-    if rule.our_reading:
-        label = "Our reading: "
-    elif advice.rules:
-        label = ""
-    else:
-        label = "Related: "
-    sentence = rule.text
-    if not rule.our_reading and not rule.note:
-        # `--full` lists the closest rules, and should show the same sentence.
-        sentence = next((passage.text for passage in passages if passage.clause == rule.rule), rule.text)
-    quotation = f'"{rule.quotation}" ' if rule.quotation else ""
-    return [f"{label}{sentence}", f"Source: {quotation}({rule.document}, {rule.address})"]
-
-
-def _lead_with(advice: DemandAdvice, frame: ReplyFrame, asked_demand: AskedDemand) -> ReplyFrame:
-    """Return the advice as the frame of a reply, with the same closest rules."""
-    failures = [f"The system: {as_sentence(advice.system)}"] if advice.status in (NOT_SUPPORTED, LIMITED) else []
-    demand_note = f"The demand was read as: {DEMAND_WORDS[asked_demand.demand]}."
-    findings = [] if advice.choices else _write_notes(advice, frame.passages)
-    commands = [f"For {choice.name}, add `{choice.flags}` to the command below." for choice in advice.choices]
-    commands.append(f"For the whole reply: `{_write_command(asked_demand)}`")
-    return ReplyFrame(
-        headline=advice.headline,
-        kind=PROCESS,
-        demand=asked_demand,
-        notes=(demand_note, *findings, *failures, *commands),
-        command_notes=tuple(commands),
-        passages=frame.passages,
-        more_rules=frame.more_rules,
-    )
+def _lead_with(
+    reply: Reply, reading: Reading, advice: DemandAdvice | DemandTable, notes: Sequence[str], asked_demand: AskedDemand, offer: str
+) -> Reply:
+    """Return a reply that is headed by advice on the system in `reading`, with the same closest rules. `offer` has the next command."""
+    commands = (*(f"For {choice.name}, add `{choice.flags}` to the command below." for choice in advice.choices), offer)
+    frame = ReplyFrame(advice.headline, kind=PROCESS, demand=asked_demand, notes=(*filter(None, notes), *commands), command_notes=commands)
+    frame = frame._replace(passages=reply.frame.passages, more_rules=reply.frame.more_rules)
+    whole, shown = reply.decision, withhold_verdict(reply.decision, ())
+    # The ordinary reply may have taken "remove Veeam" for a system without Veeam. Its findings are then about another system.
+    if set(components_of(reading.deployment)) <= set(components_of(reply.judgement.deployment)):
+        shown = shown._replace(status=whole.status, problems=whole.problems, assumed=whole.assumed, stack=whole.stack, ends=whole.ends)
+    return Reply(reply.judgement, shown, frame)

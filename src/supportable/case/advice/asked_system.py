@@ -40,8 +40,6 @@ class AskedSystem(NamedTuple):
     """A text without the demand that gives the same facts, for use in a printed command."""
     named: tuple[Component, ...]
     """The third-party products in the question."""
-    is_read_whole: bool
-    """False if only the names in the question were read, and not what else it says."""
     assumed: str = ""
     """The part of the system that the question leaves open, in words."""
 
@@ -56,7 +54,7 @@ def read_system(reply: Reply, text: str, question: PolicyQuery, packs: Sequence[
     assumed = " with ".join(_list_assumptions(reply, text, components, packs))
     if assumed:
         description = ", ".join(filter(None, (description, assumed)))
-        return AskedSystem(read_description(description, question), description, components, is_read_whole=False, assumed=assumed)
+        return AskedSystem(read_description(description, question), description, components, assumed=assumed)
     return read_beside_demand(text, question)
 
 
@@ -68,8 +66,7 @@ def read_beside_demand(text: str, question: PolicyQuery) -> AskedSystem:
     reading_by_names = read_description(description, question)
     # "Disable the CrowdStrike agent" would be read as a system without that agent. If a product gets lost so, only the names count.
     present = {component.id for component in components_of(reading.deployment)}
-    is_read_whole = all(component.id in present for component in components)
-    if not is_read_whole:
+    if not all(component.id in present for component in components):
         reading = reading_by_names
     elif stated_facts(reading.deployment) != stated_facts(reading_by_names.deployment):
         description = remove_demand_verbs(text)
@@ -77,7 +74,7 @@ def read_beside_demand(text: str, question: PolicyQuery) -> AskedSystem:
     phrases = reading.deployment.parsed_phrases
     kept_phrases = tuple(phrase for phrase in phrases if phrase.values or not _is_demand_on(components, phrase.typed))
     reading = reading._replace(deployment=reading.deployment.with_phrases(kept_phrases).with_unread_clauses(_list_remarks(text)))
-    return AskedSystem(reading, description, components, is_read_whole)
+    return AskedSystem(reading, description, components)
 
 
 def _list_remarks(text: str) -> list[str]:

@@ -5,10 +5,10 @@ time, and `opening.when` the time of the demand, if known.
 """
 
 from supportable.case.advice.advice import DemandAdvice
-from supportable.case.advice.related import NEW_CASE, state_before
+from supportable.case.advice.related import state_before
 from supportable.case.advice.table import DemandTable
 from supportable.case.casework import CaseOpening, open_case, record_entry
-from supportable.case.duties.actions import CUSTOMER, PROVIDER
+from supportable.case.duties.actions import CUSTOMER, PROVIDER, is_burden
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.command_types import EntryDetails, PerformAct, RecordEntry
 from supportable.case.stores.store import CaseStore
@@ -16,14 +16,18 @@ from supportable.errors import UsageError
 
 
 def open_case_from(store: CaseStore, advice: DemandAdvice, opening: CaseOpening, at: str, entry_details: EntryDetails) -> CaseFile:
-    """Open a case with the facts of the advice, and record the demand at the time of the opening."""
+    """Open a case with the facts of the advice, and record the demand and its grounds at the time of the opening."""
     opening = _complete_opening(opening, advice, at)
     case = open_case(store, opening, at, entry_details)
     if state_before(advice.act).has_other_vendor:
         # An action such as refusing to assist with the product's maker shows that this maker is involved already.
         involved = RecordEntry("vendor", CUSTOMER, opening.when, {"text": case.component.vendor})
         case = record_entry(store, case, involved, at, entry_details=entry_details)
-    return record_entry(store, case, PerformAct(PROVIDER, advice.act, opening.when), at, entry_details=entry_details)
+    case = record_entry(store, case, PerformAct(PROVIDER, advice.act, opening.when), at, entry_details=entry_details)
+    if advice.grounds and is_burden(advice.act):
+        grounds = RecordEntry("grounds", PROVIDER, opening.when, {"grounds": " ".join(advice.grounds)})
+        case = record_entry(store, case, grounds, at, entry_details=entry_details)
+    return case
 
 
 def open_unclear_case(
@@ -42,7 +46,6 @@ def _complete_opening(opening: CaseOpening, advice: DemandAdvice | DemandTable, 
     return opening._replace(
         issue=opening.issue.strip(),
         may_lack_issue=True,
-        related=NEW_CASE.related,
         issuer=advice.issuer,
         # The clock of whoever sent a mail may be ahead.
         when=min(opening.when or at, at),

@@ -6,9 +6,11 @@ removal later is related: the customer should know of it too. A "duty" is such a
 
 from collections.abc import Sequence
 
+from supportable.case.advice.support_process import Situation
 from supportable.case.duties.actions import ACTS, PROVIDER, REFERRAL, REMOVAL, REPRODUCE, REPRODUCTION, WITH_OTHER_VENDOR, demand_kind_of
+from supportable.case.duties.grounds import after_grounds
 from supportable.case.duties.objections import is_permission
-from supportable.case.duties.rules import CaseState, Duty, DutyStatus, duty_statuses
+from supportable.case.duties.rules import CaseState, DutyStatus, duty_statuses
 from supportable.case.duties.ruling import Ruling
 from supportable.facts.truth import TRUE
 
@@ -27,14 +29,14 @@ _CUSTOMERS_PART = {
 """The kind of demand that each action of the customer fulfils."""
 
 
-def state_before(act: str) -> CaseState:
-    """Return the state of a new case in which support takes an action. Some actions show that another vendor is involved."""
-    return WITH_VENDOR if act in WITH_OTHER_VENDOR else NEW_CASE
+def state_before(act: str, grounds: Sequence[str] = ()) -> CaseState:
+    """Return the state of a new case in which support acts on some grounds. Some actions show that another vendor is involved."""
+    return after_grounds(WITH_VENDOR if act in WITH_OTHER_VENDOR else NEW_CASE, grounds)
 
 
-def list_related(duties: Sequence[Duty], ruling: Ruling) -> tuple[DutyStatus, ...]:
+def list_related(situation: Situation, ruling: Ruling) -> tuple[DutyStatus, ...]:
     """Return the other duties that bear on an action: quoted ones first, then the provider's, and suggestions last."""
-    statuses = duty_statuses(duties, state_before(ruling.act))
+    statuses = duty_statuses(situation.duties, state_before(ruling.act, situation.grounds))
     others = [duty for duty in statuses if duty not in ruling.deciding]
     related = [duty for duty in others if _bears_on(duty, ruling.act)]
     related.sort(key=lambda duty: (not duty.is_quoted, duty.clause.party != PROVIDER, duty.clause.act.startswith("suggest")))

@@ -15,6 +15,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 from typing import NamedTuple
 
+from supportable.ask.demands.cluster_software import without_own_cluster
 from supportable.ask.demands.named_products import find_components
 from supportable.ask.demands.questions import find_reported_demand, remove_failed_reproduction
 from supportable.ask.demands.support_words import find_demanding_vendor
@@ -26,11 +27,8 @@ from supportable.case.duties.case_policy import select_policy
 from supportable.case.duties.contracts import is_third_party_cluster
 from supportable.errors import SupportableError, UsageError
 from supportable.evidence.names import issuer_called
-from supportable.evidence.names.parsing import mentions_in
-from supportable.evidence.phrases.idioms import blank_spans
 from supportable.evidence.read import Reading
 from supportable.facts.component import CLUSTER_SERVICE
-from supportable.facts.field_names import CLUSTER_SOFTWARE
 from supportable.facts.third_party import components_of
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.question import PolicyQuery
@@ -56,7 +54,7 @@ def read_report(
     description, support_words = split_report(text)
     if not support_words:
         return ReportedSystem(read_description(text, question), text, issuer)
-    system = _read_system(_without_other_design(text, description), description, question)
+    system = _read_system(without_own_cluster(text, description), description, question)
     reading = system.reading
     needs_reply = not for_table and bool(find_reported_demand(text) or read_whole_demand(text))
     if not issuer:
@@ -76,23 +74,6 @@ def read_report(
     return ReportedSystem(reading, system.description, issuer, component)
 
 
-def _without_other_design(text: str, description: str) -> str:
-    """Blank out each design of a cluster that needs other cluster software than the text names, unless it is in the description.
-
-    In "Exchange 2019 on LifeKeeper. Microsoft told us to reproduce it on a DAG.", the DAG is support's lab and not the user's system.
-    """
-    mentions = mentions_in(text).mentions
-    named_services = {mention.fields[CLUSTER_SOFTWARE] for mention in mentions if CLUSTER_SOFTWARE in mention.fields}
-    if not named_services:
-        return text
-    spans = []
-    for mention in mentions:
-        implies_other_service = CLUSTER_SOFTWARE in mention.implied and mention.implied[CLUSTER_SOFTWARE] not in named_services
-        if implies_other_service and text[mention.start : mention.end] not in description:
-            spans.append((mention.start, mention.end))
-    return blank_spans(text, spans)
-
-
 def _read_system(text: str, description: str, question: PolicyQuery) -> AskedSystem:
     """Read the whole text, unless that loses a part of the description.
 
@@ -100,7 +81,7 @@ def _read_system(text: str, description: str, question: PolicyQuery) -> AskedSys
     """
     by_description = None
     with suppress(UsageError):
-        by_description = AskedSystem(read_description(description, question), description, find_components(text), is_read_whole=False)
+        by_description = AskedSystem(read_description(description, question), description, find_components(text))
     try:
         by_whole_text = read_beside_demand(text, question)
     except UsageError as error:

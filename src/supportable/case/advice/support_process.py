@@ -85,6 +85,8 @@ class Situation(NamedTuple):
     """The vendor's other statements that apply to the system, if they have a short text for the table of demands."""
     is_case: bool = False
     """Whether there is a record of what support has found."""
+    grounds: tuple[str, ...] = ()
+    """The grounds that support gave, where there is no such record."""
 
     @property
     def component_or_default(self) -> Component:

@@ -15,11 +15,12 @@ from supportable.answer.output.headline import as_sentence
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.ask.demands.kinds import DEMAND_WORDS
 from supportable.case.advice.advice import find_subject, list_choices, list_not_understood
-from supportable.case.advice.advice_words import CitedRule, cited_rule, describe_missing
+from supportable.case.advice.advice_words import CitedRule, cited_rule, describe_missing, note_grounds
 from supportable.case.advice.choices import NO_MAIL_DOUBTS, Choice, MailDoubts, describe_open_choices
 from supportable.case.advice.related import NEW_CASE
 from supportable.case.advice.support_process import Situation
 from supportable.case.duties import actions
+from supportable.case.duties.grounds import after_grounds, parse_grounds
 from supportable.case.duties.objections import NOT_SHOWN, is_disclaimer, is_implied
 from supportable.case.duties.rules import CaseState, DutyStatus, duty_statuses
 from supportable.case.duties.ruling import Allowed, Ruling, ruling_on
@@ -81,6 +82,11 @@ class DemandTable(NamedTuple):
         """The rows that a rule or the record decides."""
         return [row for row in self.rulings if row.moot or row.allowed is not Allowed.UNKNOWN]
 
+    def choose_example(self, likely_demand: str | None) -> str:
+        """Return the demand with which to show how a row is chosen: the one that the user's words suggest, or else the first."""
+        demands = [row.demand for row in self.known]
+        return likely_demand if likely_demand in demands else next(iter(demands), "")
+
 
 def make_table(
     reading: Reading,
@@ -90,11 +96,13 @@ def make_table(
     component: Component | str = "",
     issuer: str = "",
     doubts: MailDoubts = NO_MAIL_DOUBTS,
+    grounds: Sequence[str] = (),
 ) -> DemandTable:
     """Rule on each kind of demand. The arguments are those of `advise`."""
     # The headline names the vendor and the product, so a single candidate needs no confirmation.
     subject = find_subject(reading, question, packs, component, issuer, doubts._replace(product=False, vendor=False))
-    table = tabulate(subject.situation, list_rows(subject.situation, NEW_CASE))
+    situation = subject.situation._replace(grounds=parse_grounds(grounds))
+    table = tabulate(situation, list_rows(situation, after_grounds(NEW_CASE, situation.grounds)))
     table = table._replace(component=subject.component, not_understood=list_not_understood(subject.reading))
     if choices := list_choices(subject, packs, issuer, needs_product=True):
         return table._replace(headline=describe_open_choices(choices), rulings=(), notes=(), sources=(), component=None, choices=choices)
@@ -126,7 +134,8 @@ def _list_usual_acts(situation: Situation) -> list[str]:
 def tabulate(situation: Situation, rows: Sequence[DemandRuling]) -> DemandTable:
     """Return the rows with their headline, notes and sources."""
     dealings = _list_quoted_duties(situation, _DEALINGS_WITH_VENDOR) if situation.component else []
-    notes = [_describe_dealing(duty, situation) for duty in dealings]
+    notes = note_grounds(situation.grounds, situation.component)
+    notes += [_describe_dealing(duty, situation) for duty in dealings]
     notes += _describe_statements(situation)
     on_components = [duty for duty in situation.duties if duty.clause.components]
     if any(duty.replaced and duty.applies is TRUE for duty in on_components):

@@ -40,6 +40,7 @@ from supportable.verdict.waivers import check_waivers
 
 _STACK_KEYS = ("layer", "product", "vendor", "status", "tone", "found", "condition")
 """The stored key of each field of `RowText`, in the same order."""
+_WAIVER_KEYS = ("clause", "issuer", "reference", "granted", "until", "clause_digest", "leaves")
 
 
 class OverallAnswer(NamedTuple):
@@ -179,34 +180,14 @@ def waivers_of(answer: Mapping[str, Any] | None, new: Sequence[Waiver] = ()) -> 
 
 def _waiver_to_json(waiver: Waiver) -> dict[str, Any]:
     """Return what is needed to apply a waiver again. The approver and the reason are personal data, and are not stored."""
-    return {
-        "clause": waiver.clause,
-        "issuer": waiver.issuer,
-        "reference": waiver.reference,
-        "granted": waiver.granted,
-        "until": waiver.until,
-        "clause_digest": waiver.clause_digest,
-        "leaves": waiver.leaves,
-        "last_day": waiver.ending.last_day,
-        "over_at": waiver.ending.over_at,
-    }
+    stored = {key: getattr(waiver, key) for key in _WAIVER_KEYS}
+    return {**stored, "last_day": waiver.ending.last_day, "over_at": waiver.ending.over_at}
 
 
 def _waiver_from_json(stored: Mapping[str, Any]) -> Waiver:
-    return Waiver(
-        clause=stored["clause"],
-        issuer=stored["issuer"],
-        reference=stored["reference"],
-        granted=stored["granted"],
-        until=stored["until"],
-        clause_digest=stored["clause_digest"],
-        leaves=stored["leaves"],
-        ending=Ending(stored["last_day"], stored["over_at"]),
-        approver="",
-        reason="",
-        deployments=(),
-        source=Source("the case"),
-    )
+    fields = {key: stored[key] for key in _WAIVER_KEYS}
+    ending = Ending(stored["last_day"], stored["over_at"])
+    return Waiver(**fields, ending=ending, approver="", reason="", deployments=(), source=Source("the case"))
 
 
 def overall_of(answer: Mapping[str, Any]) -> OverallAnswer:

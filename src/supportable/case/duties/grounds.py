@@ -14,6 +14,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from supportable.case.duties.rules import CONDITION_TESTS, NOT_REPRODUCED, CaseState, Duty, describe_conditions
 from supportable.case.duties.ruling import ruling_on
+from supportable.errors import UsageError, require_choice
 from supportable.facts.component import Component
 from supportable.facts.truth import TRUE
 
@@ -34,6 +35,16 @@ COMMAND_BY_GROUND = {
     "removal-declined": "act CASE customer decline-removal",
 }
 """The command that records each ground as a finding of its own, without a demand."""
+
+
+def parse_grounds(names: Iterable[str]) -> tuple[str, ...]:
+    """Return typed names of grounds in the order of `GROUNDS`; none for `NO_GROUND`. Raise `UsageError` for any other name."""
+    typed = {name.lower() for name in names}
+    for name in sorted(typed):
+        require_choice(name, (*GROUNDS, NO_GROUND), "ground")
+    if NO_GROUND in typed and len(typed) > 1:
+        raise UsageError(f"`{NO_GROUND}` cannot be combined with a ground", hint="specify one or the other")
+    return tuple(ground for ground in GROUNDS if ground in typed)
 
 
 def after_grounds(state: CaseState, grounds: Collection[str]) -> CaseState:

@@ -89,7 +89,7 @@ class EngageLetter(Draft):
         cause_event = next((event for event in self.log if event.number == ledger.last_set_by.get("attribution")), None)
         if cause_event and cause_event not in ground_reports and state.attribution in ("suspected", "shown"):
             who_found = {PROVIDER: self.vendor, CUSTOMER: "We", self.component.party: "You"}.get(cause_event.body["by"], "Another vendor")
-            finding = f"concluded that {name} is" if state.attribution == "shown" else f"found that {name} may be"
+            finding = f"believed that {name} is" if state.attribution == "shown" else f"found that {name} may be"
             yield f"{who_found} {finding} the cause{self.quoted(cause_event.body.get('basis', ''))}."
         if state.reproduction == "not-reproduced" and "not-reproduced" not in grounds:
             yield "The issue could not be reproduced in a fully supported environment."

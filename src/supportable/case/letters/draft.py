@@ -145,7 +145,9 @@ class Draft(ABC):
 
     def citation(self) -> Iterator[LetterPart]:
         """Yield the rule as a sentence with the vendor's own words, or marked as our reading."""
-        if self.rule is None and self.due.rule is not None and self.due.rule.clause.our_reading:
+        # Support's own letter cannot call a rule "our reading of its policy", so it cites none.
+        is_from_support = self.due.kind in KINDS_OF_DEMAND
+        if self.rule is None and self.due.rule is not None and self.due.rule.clause.our_reading and not is_from_support:
             action = act_words(self.due.act, self.component_in_act)
             yield paragraph(f"That {self.vendor} may {action} here is our reading of its support policy, not a quoted rule.")
         if self.rule is None or (source := self.source()) is None:

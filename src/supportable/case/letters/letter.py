@@ -197,7 +197,7 @@ class _DemandLetter(Draft):
         ledger, name = self.case.ledger, self.component.name
         state, event_number = ledger.state, ledger.last_set_by
         if state.attribution in ("suspected", "shown"):
-            belief = f"We concluded that {name} is the cause" if state.attribution == "shown" else f"We found that {name} may be the cause"
+            belief = f"We believe that {name} is the cause" if state.attribution == "shown" else f"We found that {name} may be the cause"
             yield event_number["attribution"], f"{belief}{self.quoted(events[event_number['attribution']].body.get('basis', ''))}."
         # One trial in a lab without the component gives both of the next findings. It is reported once.
         is_same_test = state.reproduction == "not-reproduced" and self.was_tested_in_lab()

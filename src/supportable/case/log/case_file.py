@@ -11,7 +11,7 @@ from collections.abc import Mapping
 from typing import Any, NamedTuple
 
 from supportable.answer.problems.fails_for_all import ANY_APPLICATION
-from supportable.case.duties.actions import concerns_a_case, list_demands
+from supportable.case.duties.actions import act_words, concerns_a_case, list_demands
 from supportable.case.duties.answers import stack_of
 from supportable.case.duties.case_policy import CasePolicy
 from supportable.case.duties.components import component_of, components_in, describe_component, find_component, is_about, suspects_in
@@ -164,6 +164,15 @@ class CaseFile(NamedTuple):
     def ruling_on(self, act: str) -> Ruling:
         """Say whether the provider may take an action. The case counts as open, because letters may be written after it was closed."""
         return ruling_on(self.duties, self.ledger.state._replace(is_open=True), act, self.component)
+
+    def describe_newly_allowed(self) -> list[str]:
+        """Return a sentence for each demand that was contested, and that the last entry has allowed."""
+        earlier_log = self.log[:-1]
+        if not earlier_log or self.log[-1].kind not in ("recorded", "tried", "acted"):
+            return []
+        contested = find_contested(earlier_log, ledger_of(earlier_log, self.component), self.duties, self.earlier_duties)
+        acts = dict.fromkeys(demand.act for demand in contested if self.ruling_on(demand.act).allowed)
+        return [f"this is now allowed: {issuer_name(self.opening['issuer'])} may {act_words(act, self.component)}" for act in acts]
 
     def next_step(self) -> NextStep | None:
         """Return what should happen next, or `None` if the case is closed."""

@@ -209,16 +209,7 @@ def _reply_body(command: command_types.RecordReply) -> dict[str, Any]:
     require_choice(command.answer, VENDOR_REPLIES, "vendor reply")
     if command.until:
         require_date(command.until)
-    return {
-        "party": command.party,
-        "by": command.party,
-        "answer": command.answer,
-        "number": command.number,
-        "engineer": command.engineer,
-        "until": command.until,
-        "text": command.text,
-        "when": command.when,
-    }
+    return {**command._asdict(), "by": command.party}
 
 
 def _check_correction(log: Sequence[Event], number: int) -> None:

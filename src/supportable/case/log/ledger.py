@@ -39,19 +39,7 @@ class Environment(NamedTuple):
     """The policy's requirements for a lab that are not shown to be met: a component's id, the text, and whether it is only unstated."""
 
     def to_json(self) -> dict[str, Any]:
-        return {
-            "name": self.name,
-            "role": self.role,
-            "deployment": self.deployment,
-            "digest": self.digest,
-            "level": self.level,
-            "supposed": self.supposed,
-            "missing": self.missing,
-            "vouched": self.vouched,
-            "without": self.absent_components,
-            "apart_from_end": self.apart_from_end,
-            "lacks": self.lacks,
-        }
+        return {("without" if field == "absent_components" else field): value for field, value in self._asdict().items()}
 
     @classmethod
     def from_json(cls, stored: Mapping[str, Any]) -> Environment:

@@ -52,18 +52,7 @@ class NextStep(NamedTuple):
     asks_for_grounds: bool = False
 
     def plain(self) -> dict[str, Any]:
-        return {
-            "party": self.party,
-            "words": self.words,
-            "command": self.command,
-            "since": self.since,
-            "until": self.until,
-            "other_command": self.other_command,
-            "is_objection": self.is_objection,
-            "options": [{"words": option.words, "command": option.command} for option in self.options],
-            "letters": list(self.letters),
-            "asks_for_grounds": self.asks_for_grounds,
-        }
+        return {**self._asdict(), "options": [option._asdict() for option in self.options], "letters": list(self.letters)}
 
 
 def next_step(
@@ -207,8 +196,8 @@ def _object_to(contested: Sequence[ContestedDemand], component: Component) -> pr
         return None  # the other steps settle whether help is owed, or lead to the referral
     grounds = [proposals.ProposedOption(describe_grounds(names, component), ("record", "grounds", *names)) for names in demand.grounds]
     if grounds and not demand.is_answered:
-        no_ground = proposals.ProposedOption("it gave no such ground", ("record", "grounds", NO_GROUND))
-        words = f"did support give a ground on which it may {action}?"
+        no_ground = proposals.ProposedOption("support gave no such ground", ("record", "grounds", NO_GROUND))
+        words = f"is there a ground on which support may {action}?"
         return proposals.Proposal(CUSTOMER, words, no_ground.command, options=(*grounds, no_ground))
     if demand.is_forbidden:
         words = f"send the objection: by its policy, support is not to {action}"

@@ -9,14 +9,14 @@ from collections.abc import Sequence
 from typing import Any
 
 from supportable.case.duties.components import is_about
-from supportable.case.duties.grounds import COMMAND_BY_GROUND, GROUNDS, NO_GROUND
+from supportable.case.duties.grounds import COMMAND_BY_GROUND, GROUNDS, NO_GROUND, parse_grounds
 from supportable.case.duties.rules import ATTRIBUTIONS, EFFORT_OUTCOMES, RELATED_ANSWERS
 from supportable.case.log.command_types import RecordEntry
 from supportable.case.log.events import Event
 from supportable.case.log.input_checks import require_date, require_text
 from supportable.case.log.state import ledger_of
 from supportable.case.log.timeline import effective_events
-from supportable.errors import CaseError, UsageError, require_choice
+from supportable.errors import CaseError, require_choice
 from supportable.facts.component import Component
 from supportable.policy.engine.clauses import PARTIES
 from supportable.redaction.text import redact
@@ -57,7 +57,7 @@ def read_record_details(log: Sequence[Event], command: RecordEntry, component: C
         require_choice(str(details.get("attribution", "")), ATTRIBUTIONS, "finding about the cause")
     elif command.what == "grounds":
         require_text(details, "grounds", f"specify `{NO_GROUND}`, or some of: {', '.join(GROUNDS)}")
-        grounds = _parse_grounds(details["grounds"])
+        grounds = list(parse_grounds(details["grounds"].split()))
         details = {"grounds": grounds, "demand": _find_demand(log, command.when, component, grounds)}
     elif command.what == "related":
         require_choice(str(details.get("related", "")), RELATED_ANSWERS, "answer to whether the issue is related to the provider's product")
@@ -89,15 +89,6 @@ def _check_no_trials(log: Sequence[Event]) -> None:
             "the goal cannot be changed after trials have been recorded",
             hint="its error rates hold only if it is set first: go on without it, or retract the trials with `case correct`",
         )
-
-
-def _parse_grounds(text: str) -> list[str]:
-    typed = set(text.lower().split())
-    for name in sorted(typed):
-        require_choice(name, (*GROUNDS, NO_GROUND), "ground")
-    if NO_GROUND in typed and len(typed) > 1:
-        raise UsageError(f"`{NO_GROUND}` cannot be combined with a ground", hint="specify one or the other")
-    return [ground for ground in GROUNDS if ground in typed]
 
 
 def _find_demand(log: Sequence[Event], when: str, component: Component, grounds: Sequence[str]) -> int:

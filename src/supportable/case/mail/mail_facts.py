@@ -14,9 +14,18 @@ from collections.abc import Iterator
 from itertools import pairwise
 from typing import Any, NamedTuple
 
-from supportable.ask.demands.kinds import Demand, guess_demand, has_denial, is_only_about_disabling, points_back, takes_product
+from supportable.ask.demands.kinds import (
+    DEMAND_WORDS,
+    Demand,
+    guess_demand,
+    has_denial,
+    is_only_about_disabling,
+    points_back,
+    takes_product,
+)
 from supportable.ask.demands.named_products import find_components, list_system_names, owners_of_drivers
-from supportable.ask.demands.questions import is_suggestion
+from supportable.ask.demands.questions import find_stated_grounds, is_suggestion
+from supportable.ask.demands.whole_text import read_whole_demand
 from supportable.ask.statements.named_kinds import find_named_kinds, unknown_names
 from supportable.ask.text.posts import sentences_of
 from supportable.case.mail.mail_demands import demand_made, demanding_clauses, join_as_sentences, leaves_product_open, without_lab_platform
@@ -26,7 +35,7 @@ from supportable.evidence.names import issuer_called, issuer_name
 from supportable.evidence.names.table import name_table
 from supportable.evidence.names.typed_secrets import redact_typed
 from supportable.evidence.phrases.idioms import text_of
-from supportable.facts.component import Component
+from supportable.facts.component import CLUSTER_SERVICE, Component
 from supportable.facts.component_tables import component_kinds
 from supportable.redaction.text import redact
 
@@ -37,10 +46,11 @@ _DEMANDS_TO_DO_WITHOUT = (Demand.REMOVE, Demand.REMOVE_BEFORE_HELP, Demand.REPRO
 # "Case 12345", "SR 3-1234567890", "TrackingID#2401010040001234"
 _TICKET = re.compile(
     r"(?i)\b(?:tracking ?id|ticket|case|sr|service request|support request|incident|fall|vorgang)\b(?: ?(?:id|no\.?|nr\.?|number))?"
-    r"[ :#]{0,4}((?:[a-z]{1,4}-?|\d-)?\d{5,20})\b"
+    r"[ :#]{0,4}((?:[a-z]{1,4}-?|\d-)?\d{4,20})\b"
 )
 # The line at which a quoted message starts: "> ...", "-----Original Message-----", a rule of underscores, "From: ".
 _EARLIER_MESSAGE = re.compile(r"(?im)^(?:>|-{3,} ?\w|_{10,}|(?:from|von): )")
+_GREETING_OR_SIGNATURE = re.compile(r"(?:Hello|Hi|Dear|(?:Kind |Best )?[Rr]egards|[A-Z]\w+ Support)(?:,? [A-Z]\w+){0,3},?\.")
 _ADDRESS = re.compile(r"(?i)\b(?:https?://|www\.)\S+|(?<!\S)\S{1,200}@\S+")
 
 
@@ -54,6 +64,8 @@ class MailFacts(NamedTuple):
     - `is_cut`: the text is longer than `READ_MAX`.
     - `only_disabling`: the mail asks to disable a product, and not to remove it.
     - `leaves_product_open`: its demands name the product only in general words, such as "the software".
+    - `grounds`: those that the newest message gives, by their names in a case.
+    - `certain_demand`: that of a mail in which every word is accounted for. Any other has only a `proposed_demand`.
     """
 
     subject: str
@@ -70,6 +82,8 @@ class MailFacts(NamedTuple):
     only_disabling: bool = False
     only_suggested: bool = False
     leaves_product_open: bool = False
+    grounds: tuple[str, ...] = ()
+    certain_demand: Demand | None = None
 
     @property
     def issue(self) -> str:
@@ -77,22 +91,9 @@ class MailFacts(NamedTuple):
         return "" if demand_made(self.subject) in (*_DEMANDS_TO_DO_WITHOUT, Demand.REFER) else self.subject
 
     def plain(self) -> dict[str, Any]:
-        return {
-            "subject": self.subject,
-            "sent": self.sent,
-            "ticket": self.ticket,
-            "issuer": self.issuer,
-            "system": self.system,
-            "components": [component.plain() for component in self.components],
-            "proposed_demand": self.proposed_demand,
-            "is_cut": self.is_cut,
-            "demanded": [component.plain() for component in self.demanded],
-            "has_sender": self.has_sender,
-            "unknown": self.unknown,
-            "only_disabling": self.only_disabling,
-            "only_suggested": self.only_suggested,
-            "leaves_product_open": self.leaves_product_open,
-        }
+        components = [component.plain() for component in self.components]
+        demanded = [component.plain() for component in self.demanded]
+        return {**self._asdict(), "components": components, "demanded": demanded}
 
     def rows(self) -> Iterator[tuple[str, str]]:
         """Yield a label and a value for each part, also for one that was not found."""
@@ -102,6 +103,8 @@ class MailFacts(NamedTuple):
         yield "Ticket", self.ticket or "not found"
         yield "Vendor", issuer_name(self.issuer) if self.issuer else "not named by the sender's address"
         yield "Products", self.system or "none recognised"
+        if self.proposed_demand:
+            yield "Likely demand", DEMAND_WORDS[self.proposed_demand]
         names = [*(component.name for component in self.demanded), *(f"{name} (not recognised)" for name in self.unknown)]
         if names:
             yield "Demand about", " or ".join(names)
@@ -127,6 +130,10 @@ def read_mail_facts(mail: Mail, confirmed_demand: str = "") -> MailFacts:
     components = find_components(text_and_subject)
 
     demanded = _resolve_makers(components, find_components(demand_text))
+    kinds = {kind.component for _, _, kind in find_named_kinds(demand_text, text_of(demand_text))}
+    if CLUSTER_SERVICE in kinds and not any(component.product for component in demanded):
+        # "The third-party cluster software" is the one that the mail names elsewhere.
+        demanded = tuple(component for component in components if component.id == CLUSTER_SERVICE.id)
     has_only_old_demand = not demand_text and bool(_extract_demands(text_and_subject, confirmed_demand))
     if not (demanded or has_only_old_demand):
         demanded = owners_of_drivers(newest_message)
@@ -137,6 +144,7 @@ def read_mail_facts(mail: Mail, confirmed_demand: str = "") -> MailFacts:
     known_products = {component.product for component in components}
     unknown_products = [name for name in dict.fromkeys(unknown_products) if name not in known_products]
     proposed_demand = demand_made(newest_sentences) or _earlier_demand(text, newest_sentences)
+    report = _as_report(newest_sentences)
     sent = mail.sent.strftime("%Y-%m-%dT%H:%M:%SZ") if mail.sent and mail.sent.year >= 1970 else ""
     return MailFacts(
         subject=first_words(redact(mail.subject), 30),
@@ -153,7 +161,20 @@ def read_mail_facts(mail: Mail, confirmed_demand: str = "") -> MailFacts:
         only_disabling=is_only_about_disabling(demand_text),
         only_suggested=is_suggestion(demand_text),
         leaves_product_open=leaves_product_open(demand_text),
+        grounds=find_stated_grounds(report),
+        certain_demand=read_whole_demand(report),
     )
+
+
+def _as_report(message: str) -> str:
+    """Return support's own words as a customer would report them, without a greeting or a signature.
+
+    >>> _as_report("Hello. We could not reproduce it. Please remove Veeam. Contoso Support.")
+    'they could not reproduce it. They told us to remove Veeam.'
+    """
+    sentences = sentences_of(message)
+    kept = [sentence for sentence in sentences if not _GREETING_OR_SIGNATURE.fullmatch(sentence)]
+    return re.sub(r"\bPlease\b", "They told us to", re.sub(r"\b(?:[Ww]e|I)\b", "they", " ".join(kept)))
 
 
 def _earlier_demand(text: str, newest: str) -> Demand | None:

@@ -15,6 +15,7 @@ from supportable.case.duties.actions import ACTS, HELP, PROVIDER, is_burden
 from supportable.case.duties.answers import overall_of, vendor_line
 from supportable.case.duties.components import describe_component
 from supportable.case.duties.implied_duties import NOT_SUPPORTED, OPEN
+from supportable.case.duties.rules import duty_statuses
 from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.cause_steps import allows_own_trials
@@ -24,6 +25,7 @@ from supportable.case.log.record_details import PRIORITIES
 from supportable.case.stores.store import CaseRow
 from supportable.evidence.names import issuer_name
 from supportable.facts.component import CLUSTER_SERVICE, component_from
+from supportable.facts.truth import TRUE
 from supportable.formatting.status import LABELS
 from supportable.formatting.words import counted, printable, wrap_lines
 from supportable.verdict.judge import Verdict
@@ -45,6 +47,18 @@ def heading_lines(case: CaseFile, width: int) -> Iterator[str]:
     findings = words.describe_findings(case)
     if findings:
         yield from wrap_lines(f"findings so far: {findings}", width, 0, 2)
+
+
+def promise_lines(case: CaseFile, width: int) -> Iterator[str]:
+    """Yield the help that the vendor promises in a new case, and the assumption that it rests on."""
+    if case.ledger.state.related != "yes":
+        return
+    on_help = [duty for duty in duty_statuses(case.duties, case.ledger.state) if duty.clause.act == HELP]
+    promise = next((duty for duty in on_help if duty.truth is TRUE and duty.is_quoted), None)
+    if promise is not None:
+        yield from wrap_lines(words.duty_sentence(promise.clause, case.opening["issuer"], case.component), width, 0, 2)
+    yield from wrap_lines(f"the case assumes that the issue involves {case.covered_products}; if it does not:", width, 0, 2)
+    yield command_line(case.command("record", "related", "no"), 2)
 
 
 def removal_lines(case: CaseFile, width: int) -> Iterator[str]:
@@ -122,13 +136,13 @@ def step_lines(case: CaseFile, width: int, indent: int = 0) -> Iterator[str]:
 
 
 def demand_lines(case: CaseFile, width: int) -> Iterator[str]:
-    """Yield how a customer records what support said, until the case has such an entry."""
+    """Yield how to record what support demanded, until the case has such an entry."""
     providers_acts = [act for party, act in case.ledger.state.done if party == PROVIDER]
     has_demand = any(map(is_burden, providers_acts))
     if has_demand or case.has_unclear_demand or not case.ledger.state.is_open:
         return
     act, *others = _DEMANDS_ABOUT_A_COMPONENT if case.has_component else ("refuse", "update")
-    yield from wrap_lines(f"to record what support told you (or {', '.join(others)}, ...):", width, 0, 2)
+    yield from wrap_lines(f"to record a demand of support (or {', '.join(others)}, ...):", width, 0, 2)
     yield command_line(case.component_command("act", case.opening["issuer"], act), 2)
 
 

@@ -17,7 +17,7 @@ from supportable.case.evidence import EvidenceComparison
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.compliance import ActionInDoubt, ComplianceProblem, PartyDuties
 from supportable.case.log.events import Event
-from supportable.case.log.ledger import Environment, PartyRequest, VendorReply
+from supportable.case.log.ledger import Environment
 from supportable.case.rehearsal.exploration import Transition
 from supportable.case.rehearsal.rehearsal import WorstOutcome
 from supportable.case.rehearsal.rehearsal_setup import RehearsalReport
@@ -39,7 +39,7 @@ def case_to_json(case: CaseFile) -> dict[str, Any]:
     """Return a case as plain values, without its events."""
     state, ledger, step = case.ledger.state, case.ledger, case.next_step()
     components = [{**component.plain(), "attribution": case.view_for(component).ledger.state.attribution} for component in case.components]
-    replied = _reply_to_json(ledger.vendor_reply) if ledger.vendor_reply is not None else None
+    replied = ledger.vendor_reply._asdict() if ledger.vendor_reply is not None else None
     next_step = step.plain() if step is not None else None
     return {
         "id": case.id,
@@ -66,34 +66,10 @@ def case_to_json(case: CaseFile) -> dict[str, Any]:
         "receipt": {"number": case.log[-1].number, "digest": case.log[-1].digest},
         "answer": case.answer,
         **ledger.about.to_json(),
-        "requests": [_request_to_json(request) for request in ledger.requests],
+        "requests": [request._asdict() for request in ledger.requests],
         "replied": replied,
         "causes_by_trials": list(case.causes),
         "next_step": next_step,
-    }
-
-
-def _request_to_json(request: PartyRequest) -> dict[str, Any]:
-    return {
-        "number": request.number,
-        "party": request.party,
-        "text": request.text,
-        "until": request.until,
-        "when": request.when,
-        "by": request.by,
-        "met": request.met,
-    }
-
-
-def _reply_to_json(reply: VendorReply) -> dict[str, Any]:
-    return {
-        "event": reply.event,
-        "when": reply.when,
-        "party": reply.party,
-        "answer": reply.answer,
-        "number": reply.number,
-        "engineer": reply.engineer,
-        "until": reply.until,
     }
 
 
@@ -299,17 +275,7 @@ class Report:
                 {"party": vendor.party, "state": vendor.state, "until": vendor.until, "words": vendor.words} for vendor in contracts.vendors
             ],
             recommended=recommended,
-            picture=[
-                {
-                    "origin": edge.origin,
-                    "target": edge.target,
-                    "party": edge.party,
-                    "words": edge.words,
-                    "clause": edge.clause,
-                    "kind": edge.kind,
-                }
-                for edge in list_diagram_edges(rehearsal.exploration)
-            ],
+            picture=[edge._asdict() for edge in list_diagram_edges(rehearsal.exploration)],
         )
 
     def reproduction(self, case: CaseFile, results: Sequence[tuple[Environment, TrialDecision]], _statistics: bool = True) -> str:

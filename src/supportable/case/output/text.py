@@ -174,7 +174,8 @@ class Report:
         return "\n".join(lines) + "\n"
 
     def opened(self, case: CaseFile) -> str:
-        lines = [*brief.heading_lines(case, self.width), *brief.demand_lines(case, self.width), *brief.step_lines(case, self.width)]
+        lines = [*brief.heading_lines(case, self.width), *brief.promise_lines(case, self.width)]
+        lines += [*brief.demand_lines(case, self.width), *brief.step_lines(case, self.width)]
         return "\n".join(lines) + "\n"
 
     def compared(self, case: CaseFile, comparison: EvidenceComparison) -> str:
@@ -261,6 +262,8 @@ class Report:
         for action in case.in_doubt():
             if action.number == event.number:
                 lines += wrap_lines(words.describe_doubt(action, case.opening["issuer"]), width, 2, 4)
+        for sentence in case.describe_newly_allowed():
+            lines += wrap_lines(printable(sentence), width, 2, 4)
         lines += _warn_of_repeated_action(case, event, width)
         lines += _shortfall_lines(case, width)
         lines += _letter_hints(case, event, width)

@@ -19,6 +19,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from supportable.case import casework
+from supportable.case.duties.grounds import GROUNDS, parse_grounds
 from supportable.case.duties.new_facts import component_given
 from supportable.case.entries import find_author, now_in_utc
 from supportable.case.log.case_file import CaseFile
@@ -56,6 +57,8 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
         "system", metavar="SYSTEM", nargs="*", help="evidence, as for `supportable check`, a description, or the id of a case"
     )
     parser.add_argument("--demand", metavar="KIND", default="", help=f"the demand to reply to: {_DEMAND_KINDS}, or an action of `case act`")
+    grounds_help = f"a reason that support gave: {', '.join(GROUNDS)} (repeatable)"
+    parser.add_argument("--ground", dest="grounds", metavar="NAME", action="append", default=[], help=grounds_help)
     parser.add_argument("--mail", metavar="FILE", help="a saved mail from support (.eml, .msg or text), which may stand in for SYSTEM")
     parser.add_argument("--component", metavar="NAME", default="", help="the third-party product concerned, by product, maker or kind")
     entries.kind_arguments(parser)
@@ -86,7 +89,7 @@ def _advise(options: argparse.Namespace) -> int:
     if shared.may_name_case(options.system):
         return _advise_in_case(options)
     mail = _read_mail(Path(options.mail), options.demand) if options.mail else None
-    demand = options.demand or read_whole_demand(_read_description(options))
+    demand = options.demand or (mail.certain_demand if mail else read_whole_demand(_read_description(options)))
     if not demand:
         return _answer_unclear_demand(options, mail)
     try:
@@ -114,6 +117,9 @@ def _advise_in_case(options: argparse.Namespace) -> int:
     if options.mail or options.open:
         hint = f"omit them for its table; or record the demand with `{record}`, and reply with `{case.component_command('letter')}`"
         raise UsageError(f"`{case.id}` is a case, but `--mail` and `--open` are for a system", hint=hint)
+    if options.grounds:
+        hint = f"record them: `{case.component_command('record', 'grounds', *options.grounds)}`"
+        raise UsageError(f"`{case.id}` is a case, but `--ground` is for a system", hint=hint)
     table = make_case_table(case, options.demand)
     lines = table_forms.table_lines(table, width(), full=options.full)
     if table.other_components:
@@ -215,7 +221,8 @@ def _make_table(options: argparse.Namespace, mail: MailFacts | None) -> tuple[Re
     question = read_policy_query(options)
     packs = compiled_packs(question)
     subject = _read_subject(options, mail, packs, for_table=True)
-    table = make_table(subject.reading, question, packs, component=subject.component, issuer=subject.issuer, doubts=subject.doubts)
+    reading, component, issuer, doubts = subject
+    table = make_table(reading, question, packs, component=component, issuer=issuer, doubts=doubts, grounds=_list_grounds(options, mail))
     shared.note_unknown_cluster(subject.reading)
     if options.demand or split_report(_read_description(options)).said:
         print_note("Find support's demand below.")
@@ -223,15 +230,16 @@ def _make_table(options: argparse.Namespace, mail: MailFacts | None) -> tuple[Re
     if table.choices:
         return subject.reading, table, lines
     if not options.open:
-        lines += wrap_lines(printable(_offer_reply(table, options)), width())
+        lines += wrap_lines(printable(_offer_reply(table, options, mail)), width())
     if not table.known and options.format == "text":
         # No rule decides any row. The policy may still have rules on the subject that are not about demands.
         lines += ["", *render(_judge(subject.reading, options), "text", width=width(), full=options.full).splitlines()]
     return subject.reading, table, lines
 
 
-def _offer_reply(table: DemandTable, options: argparse.Namespace) -> str:
+def _offer_reply(table: DemandTable, options: argparse.Namespace, mail: MailFacts | None) -> str:
     """Return the sentence under the table that says which options give the reply to one of its rows."""
+    from supportable.ask.demands.questions import find_reported_demand
     from supportable.ask.demands.support_words import find_demanding_vendor
     from supportable.ask.demands.whole_text import split_report
 
@@ -243,7 +251,8 @@ def _offer_reply(table: DemandTable, options: argparse.Namespace) -> str:
         if vendor_named not in ("", table.issuer):
             flags += f" --issuer {table.issuer}"
     if table.known:
-        offer = f"For a reply to send, add the word on the left, as in `--demand {table.known[0].demand}{flags}`."
+        likely = mail.proposed_demand if mail else find_reported_demand(_read_description(options))
+        offer = f"For a reply to send, add the word on the left, as in `--demand {table.choose_example(likely)}{flags}`."
     else:
         offer = f"For a reply with questions, add `--demand KIND{flags}`: {', '.join(row.demand for row in table.rulings)}."
     return offer if table.component else f"{offer} For a third-party product, add `--component NAME --kind KIND`."
@@ -311,12 +320,21 @@ def _make_advice(demand: str, options: argparse.Namespace, mail: MailFacts | Non
         doubts=subject.doubts,
         only_disabling=bool(mail and mail.only_disabling),
         only_suggested=only_suggested,
+        grounds=_list_grounds(options, mail),
     )
     return subject.reading, advice
 
 
+def _list_grounds(options: argparse.Namespace, mail: MailFacts | None) -> Sequence[str]:
+    """Return the grounds in the options, or else those that the mail or the description states."""
+    from supportable.ask.demands.questions import find_stated_grounds
+
+    return options.grounds or (mail.grounds if mail else find_stated_grounds(_read_description(options)))
+
+
 def _check_options(options: argparse.Namespace) -> None:
     require_choice(options.format, options.formats, "format of this command")
+    parse_grounds(options.grounds)
     if not (options.system or options.mail):
         example = 'supportable case advise "RHEL 9 Pacemaker cluster with Veeam" --demand remove'
         raise UsageError("no system given", hint=f"specify evidence, a description or `--mail FILE`: {example}")

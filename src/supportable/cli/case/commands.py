@@ -72,8 +72,8 @@ def _open_arguments(parser: argparse.ArgumentParser) -> None:
         "--related",
         metavar="ANSWER",
         type=normalise_choice,
-        default="unknown",
-        help=f"whether the issue involves {OWN_PRODUCT}: {', '.join(RELATED_ANSWERS)} (default: unknown)",
+        default="yes",
+        help=f"whether the issue involves {OWN_PRODUCT}: {', '.join(RELATED_ANSWERS)} (default: yes)",
     )
     parser.add_argument("--name", metavar="CASE", default="", help="the id of the case (default: the deployment's name and a number)")
     parser.add_argument("--owner", metavar="NAME", default="", help="the owner of the case")

@@ -149,7 +149,7 @@ class Segmenter:
         return None
 
     def _match_numbered(self, at: int) -> Piece | None:
-        """Match an update with a number of up to three digits, or `RTM`, which says that there is none."""
+        """Match an update with a number of up to three digits, or `RTM` or "no service pack", which say that there is none."""
         for last in self.text.list_ends(at, 4):
             word = self.text.join(at, last)
             key = self.index.word_lists["numbered"].get(word)
@@ -162,6 +162,8 @@ class Segmenter:
                 return Piece("numbered", at, end, senses=((key, ""),), number=int(number.text))
             if self.index.word_lists["absent"].get(word) == "rtm":
                 return Piece("numbered", at, last, senses=(("rtm", ""),))
+            if self.index.word_lists["absent"].get(word) == "service_pack" and not self._is_update_number(last):
+                return Piece("numbered", at, last, senses=(("service_pack", ""),), number=0)
         return None
 
     def _is_update_number(self, at: int) -> bool:

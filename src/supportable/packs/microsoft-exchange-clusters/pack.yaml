@@ -75,6 +75,7 @@ documents:
     note: Read in copies that end before the figures on latency.
   - id: Q224971
     title: Microsoft Cluster Server Hardware Compatibility List and testing
+    author: Microsoft, in a third party's copy
     address: https://library.thedatadungeon.com/msdn-2000-04/kbwin/Source/ntrelease/q224971.content.htm
     revision: copy of April 2000
     published: "2000-04"
@@ -84,6 +85,7 @@ documents:
   - id: KB810987
     title: "[Support policy for Exchange Server on clusters of Windows NT 4.0 and Windows 2000]"
     procedure: What Microsoft support does for Exchange on Windows NT 4.0 and Windows 2000 clusters
+    author: Microsoft, in a third party's copy
     address: https://mskb.pkisolutions.com/kb/810987
     revision: undated copy
     final: true
@@ -157,6 +159,7 @@ documents:
     confidence: excerpt
   - id: exchange-2007-help-scc-on-windows-2008
     title: Exchange 2007 help, Installing a single copy cluster on Windows Server 2008
+    author: Microsoft, in a third party's copy
     address: http://unifiedpeople.ru/exchhelp.en/html/257cd022-f4f1-4b88-bbab-aafc8f0e0244.htm
     revision: "2010-05-20"
     published: "2010-05-20"
@@ -172,6 +175,7 @@ documents:
     note: Indirect evidence; it describes a tool, not a policy.
   - id: KB300573
     title: Exchange 2000 Enterprise Server support on Windows 2000 Datacenter Server
+    author: Microsoft, in a third party's copy
     address: https://ftp.zx.net.nz/pub/archive/ftp.microsoft.com/MISC/KB/en-us/300/573.HTM
     revision: undated copy
     final: true
@@ -179,12 +183,14 @@ documents:
     confidence: excerpt
   - id: exchange-2003-deployment-guide
     title: Exchange Server 2003 Deployment Guide, chapter on clusters
+    author: Microsoft, in a third party's copy
     address: https://123docz.net/document/1671758-microsoft-exchange-server-2003-deployment-guide-p35-doc.htm
     revision: undated copy
     retrieved: "2026-11-23"
     confidence: excerpt
   - id: exchange-5.5-resource-kit
     title: BackOffice Resource Kit, Exchange Server 5.5 in a cluster
+    author: Microsoft, in a third party's copy
     address: https://library.thedatadungeon.com/msdn-2000-04/bores/html/excc02_13.content.htm
     revision: copy of April 2000
     published: "2000-04"
@@ -193,6 +199,7 @@ documents:
     confidence: excerpt
   - id: Q248635
     title: Recommended installation order for Windows NT, Exchange Server, Cluster Server and service packs
+    author: Microsoft, in a third party's copy
     address: https://www.infania.net/misc/kbarchive/kb/248/Q248635/index.html
     revision: "2001-08-08"
     published: "2001-08-08"
@@ -201,6 +208,7 @@ documents:
     confidence: excerpt
   - id: Q271634
     title: How to apply Exchange Server 5.5 fixes to a cluster
+    author: Microsoft, in a third party's copy
     address: https://www.infania.net/misc/kbarchive/kb/271/Q271634/index.html
     revision: "2001-03-30"
     published: "2001-03-30"
@@ -245,6 +253,7 @@ documents:
     confidence: excerpt
   - id: exchange-2007-help-planning-scc
     title: Exchange 2007 help, Planning for single copy clusters
+    author: Microsoft, in a third party's copy
     address: http://unifiedpeople.ru/exchhelp.en/html/ed24ef7a-af8b-4f54-be5e-62f91c8301e5.htm
     revision: "2008-07-24"
     published: "2008-07-24"
@@ -253,6 +262,7 @@ documents:
     confidence: excerpt
   - id: exchange-2007-help-planning-ccr
     title: Exchange 2007 help, Planning for cluster continuous replication
+    author: Microsoft, in a third party's copy
     address: http://unifiedpeople.ru/exchhelp.en/html/a26a07fc-f692-4d84-a645-4c7bda090a70.htm
     revision: "2008-07-23"
     published: "2008-07-23"
@@ -268,6 +278,7 @@ documents:
     confidence: excerpt
   - id: exchange-analyzer-ccr-quorum
     title: "[Shared disk quorum with cluster continuous replication, Exchange Server Analyzer]"
+    author: Microsoft, in a third party's copy
     address: http://unifiedpeople.ru/extra.en/html/0a70037d-c18d-4bc1-84d5-624422099928.htm
     revision: "2008-08-26"
     published: "2008-08-26"
@@ -291,6 +302,7 @@ documents:
     confidence: full
   - id: exchange-on-a-domain-controller-blog
     title: Exchange on a DC (page of a vendor engineer)
+    author: blog.rmilne.ca
     address: https://blog.rmilne.ca/2013/07/03/exchange-on-a-dc/
     revision: dated 2013-07-03, updated 2014-08-01
     published: "2014-08-01"
@@ -407,6 +419,7 @@ documents:
     note: The Exchange 2013 page says the same.
   - id: exchange-2010-dag-questions
     title: Day to day questions about database availability groups in Exchange 2010 (blog)
+    author: fazalmkhan.wordpress.com
     address: https://fazalmkhan.wordpress.com/2010/03/27/day-to-day-questions-about-database-availablity-group-in-exchange-2010/
     revision: "2010-03-27"
     published: "2010-03-27"

@@ -1,7 +1,7 @@
 pack: microsoft-exchange-supportability
 issuer: microsoft
 subject: Supported environments for Exchange Server - operating system, directory, .NET Framework, virtualization, storage, replication
-revision: "2027-01-04"
+revision: "2027-01-05"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
 tiers:
@@ -380,6 +380,7 @@ documents:
     note: The conditions for Exchange 2007 were read in the copy at http://tarrysingh.blogspot.com/2008/08/microsofts-support-policies-of-exchange.html, which is truncated at clustered hosts.
   - id: exchange-2010-help-virtualization
     title: "[Exchange 2010 help, hardware virtualization]"
+    author: Microsoft, in a third party's copy
     address: https://unifiedpeople.ru/exch2010help.en/html/d512a609-b17e-4b00-ae00-bd69d7eff77a.htm
     revision: "2012-11-13"
     published: "2012-11-13"

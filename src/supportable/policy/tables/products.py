@@ -100,6 +100,12 @@ def cluster_service(value: object) -> ClusterService:
     return next((entry for entry in table("cluster_services") if entry.id == value), ClusterService(str(value)))
 
 
+def is_added_cluster_software(value: object) -> bool:
+    """Whether a value of `cluster.service` is a third party's product, and not the usual cluster service of an operating system."""
+    service = cluster_service(value)
+    return isinstance(value, str) and not (service.built_in or service.kept_by_plans)
+
+
 def systems_without_policy() -> tuple[OtherSystem, ...]:
     """Return the operating systems that no policy covers."""
     return tuple(system for system in table("other_systems") if not system.is_dated)

@@ -49,7 +49,7 @@ from supportable.serve.work import tasks
 OPENING_INPUTS = (
     Input("deployment", "Deployment", required=True),
     Input("issue", "Issue summary", required=True, help="In one sentence.", is_redacted=True),
-    entries.RELATED._replace(required=False, default="unknown"),
+    entries.RELATED._replace(required=False, default="yes"),
     Input("issuer", "Vendor whose policy applies", help="Required if several vendors are involved."),
     entries.COMPONENT._replace(label="Suspected third-party component", help="By id, product, maker or kind."),
     *entries.NEW_COMPONENT,

@@ -18,6 +18,7 @@ from supportable.advisor import Advice
 from supportable.answer.endings import Ending
 from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.groups import Group
+from supportable.ask.follow_up.choices import refuse_conflict
 from supportable.evidence.plain_values import read_programs
 from supportable.evidence.read import Reading
 from supportable.formatting.status import plain_status
@@ -147,6 +148,8 @@ def create(call: Call) -> SavedDeployment:
         return save(call, new, how="uploaded" if combined.reading.read else "asked")
     how, evidence, words = intake.read_sent_evidence(call) or ("", None, "")
     if evidence is not None:
+        if how == "asked":
+            refuse_conflict(evidence.reading.deployment.values, answers_of(call.given))
         evidence = merging.apply_answers(intake.with_sent_words(evidence, words), answers_of(call.given))
     if evidence is None or not (has_facts(evidence.reading.deployment) or evidence.reading.asides.mentioned):
         raise Refusal(422, "no facts were found for this deployment", "send files or text, or specify its product and operating system")

@@ -6,7 +6,7 @@ table of all that support may and may not ask. With one, it shows advice on that
 The *issuer* is the vendor whose support is speaking, and the *component* is the third-party product that it means.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from functools import partial
 from typing import Any
@@ -14,6 +14,7 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.ask.demands.kinds import DEMAND_WORDS
+from supportable.ask.demands.questions import find_stated_grounds
 from supportable.ask.system_description import read_description
 from supportable.case.advice import advice_forms, table_forms
 from supportable.case.advice.advice import DemandAdvice, advise
@@ -34,6 +35,7 @@ from supportable.facts.component import Component
 from supportable.serve import clock
 from supportable.serve.refusals import Refusal
 from supportable.serve.use_cases import cases, components, deployments, intake
+from supportable.serve.use_cases.ground_boxes import GROUND_BOXES, list_ticked, tick
 from supportable.serve.views.frame import go_to, show
 from supportable.serve.web.calls import Call, Route, address
 from supportable.serve.web.inputs import MB, Input
@@ -54,7 +56,7 @@ _MAIL_FLAGS = (
     Input("only_disabling", "The mail asks only to disable the product", "flag"),
     Input("only_suggested", "The mail only suggests a removal", "flag"),
 )
-_FORM_INPUTS = (_DEMAND, _WORDS, _DEPLOYMENT, _COMPONENT, _KIND, _ISSUER, _TICKET, _SENT, _ISSUE, *_MAIL_FLAGS)
+_FORM_INPUTS = (_DEMAND, _WORDS, _DEPLOYMENT, _COMPONENT, _KIND, _ISSUER, _TICKET, _SENT, _ISSUE, *_MAIL_FLAGS, *GROUND_BOXES)
 _MAIL_INPUTS = (
     Input("mail", "A saved mail", "file", help="`.eml`, `.msg` or text. It is not stored."),
     Input("pasted", "Or its text", "text"),
@@ -72,7 +74,7 @@ def _show_page(
     """Show the form and any result. Values that were `found` in a mail or a description replace those that the user gave."""
     values = {field.name: call.given.get(field.name, "") for field in _FORM_INPUTS}
     values.update(found or {})
-    for flag in _MAIL_FLAGS:
+    for flag in (*_MAIL_FLAGS, *GROUND_BOXES):
         values[flag.name] = "true" if values.get(flag.name) else ""
     choices = {_DEPLOYMENT.name: deployments.visible_names(call), _KIND.name: components.kinds()}
     fields = {
@@ -84,7 +86,8 @@ def _show_page(
     results = {"advice": advice, "forms": advice_forms, "table": table, "table_forms": table_forms, "mail": mail}
     # The rows of the table link to their advice. A mere suggestion has a row of its own, so the links do not pass that flag on.
     link = partial(address, "advice", **{**values, "only_suggested": ""})
-    return show(call, "advice", values=values, fields=fields, mail_fields=_MAIL_INPUTS, owner=owner, link=link, **results)
+    boxes = [fields[box.name] for box in GROUND_BOXES]
+    return show(call, "advice", values=values, fields=fields, boxes=boxes, mail_fields=_MAIL_INPUTS, owner=owner, link=link, **results)
 
 
 def _values_from_mail(call: Call, mail: MailFacts) -> dict[str, Any]:
@@ -104,7 +107,7 @@ def _values_from_mail(call: Call, mail: MailFacts) -> dict[str, Any]:
         "only_disabling": mail.only_disabling,
         "only_suggested": mail.only_suggested,
     }
-    values = {"words": mail.system, "component": component, "issuer": mail.issuer}
+    values = {"words": mail.system, "component": component, "issuer": mail.issuer, **tick(mail.grounds)}
     return {**values, **flags, "ticket": mail.ticket, "sent": min(mail.sent, clock.now()), "issue": mail.issue}
 
 
@@ -116,12 +119,17 @@ def _advice_page(call: Call) -> Response:
         return _show_page(call)
     question = call.console.question()
     packs, issuer = call.console.advisor.packs(question), issuer_called(call["issuer"])
+    component, grounds = _chosen_component(call), _list_grounds(call)
     if call["deployment"]:
-        return _show_page(call, table=make_table(_read_system(call), question, packs, component=_chosen_component(call), issuer=issuer))
+        return _show_page(call, table=make_table(_read_system(call), question, packs, component=component, issuer=issuer, grounds=grounds))
     report = read_report(call["words"], question, packs, issuer, for_table=True)
-    table = make_table(report.reading, question, packs, component=_chosen_component(call) or report.component, issuer=report.issuer)
-    found = {"words": report.description, "component": call["component"] or report.component, "issuer": report.issuer}
+    table = make_table(report.reading, question, packs, component=component or report.component, issuer=report.issuer, grounds=grounds)
+    found = {"words": report.description, "component": call["component"] or report.component, "issuer": report.issuer, **tick(grounds)}
     return _show_page(call, found, table=table)
+
+
+def _list_grounds(call: Call) -> Sequence[str]:
+    return list_ticked(call.given) or find_stated_grounds(call["words"])
 
 
 def _chosen_component(call: Call) -> Component | str:
@@ -155,6 +163,7 @@ def _make_advice(call: Call, reading: Reading) -> DemandAdvice:
         doubts=MailDoubts(product=call["ask_product"], vendor=call["ask_vendor"]),
         only_disabling=call["only_disabling"],
         only_suggested=call["only_suggested"],
+        grounds=_list_grounds(call),
     )
 
 
@@ -166,12 +175,15 @@ def _read_mail(call: Call) -> Response:
     name, mail = (upload.name, upload.path) if upload else ("pasted text", call["pasted"].encode())
     facts = call.console.readers.start(partial(tasks.read_mail, name, mail)).result()
     found = _values_from_mail(call, facts)
+    if facts.certain_demand and found["component"] and not found["ask_vendor"]:
+        return go_to("advice", demand=facts.certain_demand, **found)
     question = call.console.question()
     table = None
     # If the mail does not describe the system well enough, there is no table until the user does.
     with suppress(SupportableError):
         reading = read_description(facts.system, question)
-        table = make_table(reading, question, call.console.advisor.packs(question), component=found["component"], issuer=facts.issuer)
+        packs = call.console.advisor.packs(question)
+        table = make_table(reading, question, packs, component=found["component"], issuer=facts.issuer, grounds=facts.grounds)
     return _show_page(call, found, table=table, mail=facts)
 
 

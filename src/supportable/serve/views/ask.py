@@ -6,6 +6,7 @@ overview of the saved systems.
 """
 
 import json
+from contextlib import suppress
 from dataclasses import replace
 from functools import partial
 from typing import Any
@@ -15,14 +16,12 @@ from starlette.responses import Response
 from supportable.advisor import Advice
 from supportable.answer.status import VERDICT
 from supportable.ask.demands.questions import find_asked_demand
-from supportable.ask.system_description import read_description
-from supportable.case.advice import advice_forms
-from supportable.case.advice.advice import advise
+from supportable.case.advice import advice_forms, table_forms
 from supportable.errors import SupportableError
 from supportable.evidence.plain_values import Answers
-from supportable.serve import clock
 from supportable.serve.storage.knowledge import has_facts
 from supportable.serve.use_cases import deployments, questions
+from supportable.serve.use_cases.ground_boxes import tick
 from supportable.serve.use_cases.intake import read_sent_output
 from supportable.serve.views.answer import FormTarget, answer_values
 from supportable.serve.views.frame import go_to, show
@@ -86,22 +85,21 @@ def _values_of_answer(call: Call) -> dict[str, Any]:
 def _advise_on_demand(call: Call, advice: Advice) -> dict[str, Any]:
     """If the question is about a demand of a vendor's support ("remove Veritas"), return the values that show the full advice on it.
 
-    Return none unless that advice has a reply to send to support.
+    If the kind of demand is not certain, they show the table of all kinds. Advice that has no reply to send to support is not shown.
     """
-    asked_demand = advice.answer.demand
-    if not asked_demand or not asked_demand.words or call["rule"]:
+    asked = advice.answer.demand
+    if not asked or not asked.words:
         return {}
-    question = call.console.advisor.question(advice.answer.as_of, clock.today())
-    packs = call.console.advisor.packs(question)
-    try:
-        reading = read_description(asked_demand.words, question)
-        demand_advice = advise(reading, asked_demand.demand, question, packs, component=asked_demand.component, issuer=asked_demand.issuer)
-    except SupportableError:
-        return {}
-    if not demand_advice.reply:
-        return {}
-    # The answer's headline also names what was assumed.
-    return {"demand": demand_advice._replace(headline=advice.answer.headline), "forms": advice_forms}
+    link = partial(address, "advice", words=asked.words, component=asked.component, issuer=asked.issuer, **tick(asked.grounds))
+    about: dict[str, Any] = {"component": asked.component, "issuer": asked.issuer, "grounds": asked.grounds, "as_of": advice.answer.as_of}
+    with suppress(SupportableError):
+        if not asked.demand:
+            return {"link": link, "table": call.console.advisor.list_rulings(asked.words, **about), "table_forms": table_forms}
+        if asked.reply:
+            # The answer's headline also names what was assumed.
+            demand = call.console.advisor.advise(asked.words, asked.demand, **about)._replace(headline=advice.answer.headline)
+            return {"link": link, "demand": demand, "forms": advice_forms}
+    return {"link": link}
 
 
 def _show_again(call: Call) -> Response:

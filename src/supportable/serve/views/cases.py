@@ -172,7 +172,7 @@ def _case_page(call: Call) -> Response:
         receipt=cases.receipt_of(case),
         entry=entry_form(call, case),
         recorded=call.given.get("recorded") == case.log[-1].number,
-        consequences=[*cases.describe_last_entry(call, case), *cases.warn_of_attachments(call, case)],
+        consequences=[*cases.describe_last_entry(call, case), *case.describe_newly_allowed(), *cases.warn_of_attachments(call, case)],
         objections=case.conduct(clock.today()),
         in_doubt=case.in_doubt(),
         struck=retracted_events(case.log),

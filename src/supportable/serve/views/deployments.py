@@ -41,6 +41,7 @@ from supportable.serve.use_cases import (
 )
 from supportable.serve.use_cases.deployments import ADDING_INPUTS, FEWER_NODES, MACHINE, NAME, OWNER
 from supportable.serve.use_cases.fact_rows import common_folder, fact_groups, question_forms
+from supportable.serve.use_cases.ground_boxes import tick
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FILES, PASTED
 from supportable.serve.use_cases.listed_products import NODE_COUNT, PRODUCT_LISTS, list_inputs
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS, list_plan_options
@@ -95,7 +96,7 @@ def _page_asked_for(call: Call, stored: SavedDeployment) -> Response | None:
     if asked.demand:
         demand = asked.demand
         query = {"demand": demand.demand, "words": demand.words, "component": demand.component, "issuer": demand.issuer}
-        return go_to("advice", deployment=stored.id, **query)
+        return go_to("advice", deployment=stored.id, **query, **tick(demand.grounds))
     if asked.has_unclear_demand:
         return go_to("advice", deployment=stored.id)
     if asked.day:
