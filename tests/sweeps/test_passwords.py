@@ -7,6 +7,7 @@ import csv
 import json
 import re
 import zipfile
+from urllib.parse import unquote
 
 import openpyxl
 import pyarrow.parquet
@@ -14,6 +15,7 @@ import pytest
 
 from console_in_process import console_in_process
 from prerequisites import INPUTS
+from supportable.fleet.inventory.columns.secret_columns import PSEUDONYM
 from supportable.fleet.inventory.columns.shown_cells import show_cell
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.inventory.secret_removal import remove_secrets
@@ -124,7 +126,9 @@ def test_a_hidden_cell_is_named_by_its_line_and_a_mapping_can_translate_it(tmp_p
 
 def test_real_names_of_software_are_shown():
     names = """Log4j, 7-Zip, Node.js 18, .NET 6, C++, SAP R/3, Comptabilité Générale, nginx/1.24.0, openjdk-17-jre, HP-UX 11i v3, z/OS 2.5,
-        Veeam Backup & Replication 12, Notepad++ (64-bit x64), MySQL Community, Windows Admin Center, Keycloak 22, 勘定奉行 11"""
+        Veeam Backup & Replication 12, Notepad++ (64-bit x64), MySQL Community, Windows Admin Center, Keycloak 22, 勘定奉行 11,
+        KeePass 2.57, Passwordstate 9, Icinga2, Dynamics365, • In-house CRM, Junos 21.4R3-S5, Cisco IOS 15.2(7)E8, Cisco ASA5516,
+        FortiOS v7.2.8 build1639 (GA.M)"""
     assert [name for name in map(str.strip, names.split(",")) if show_cell(name) != name] == []
 
 
@@ -166,18 +170,29 @@ def test_a_row_in_which_nothing_is_understood_shows_no_cluster_or_owner(tmp_path
     assert len(rows) == len(MACHINES) // 2 + len(UNLABELLED)
 
 
-def test_a_hidden_cluster_is_named_by_a_machine_and_keeps_its_nodes_and_its_stored_name(tmp_path):
-    hidden = ["web2,shop,,", "web1,SHOP,,", "web1,till,,"]
-    known = ["db20,sql-0,,", "db21,sql-77,,", "mail-a,mail,,", "Total,42,,"]
+@pytest.mark.parametrize("row", ["Zugangscode,,{},", "Zugangscode,sql-0,{},Ops"])
+def test_a_row_in_which_nothing_is_understood_shows_its_system_only_if_that_is_like_a_name(tmp_path, row):
+    systems = ["Flatcar", "Linux", "Acme OS 3", "TrueNAS SCALE"]
+    path = save_machines(tmp_path, [[row.format(cell).replace(",", "x" * n + ",", 1)] for n, cell in enumerate([*UNLABELLED, *systems])])
+
+    with opened_fleet(FleetQuestion(str(path))) as (fleet, _):
+        shown = unquote(str([[batch.to_pylist() for batch in with_doubts(fleet)], fleet.report()]))
+
+    assert [cell for cell in (*UNLABELLED, *systems) if cell in shown] == systems
+
+
+def test_a_hidden_cluster_has_a_pseudonym_and_keeps_its_nodes_and_its_stored_name(tmp_path):
+    hidden = ["web2,wombat77,,", "web1,Wombat77,,", "web1,wombat78,,"]
+    known = ["db20,sql-0,,", "db21,sql-77,,", "galera12-a,galera12,,", "new1,shop,,", "Total,420000,,"]
     path = save_machines(tmp_path, [[row] for row in (*hidden, *known)])
     written = path.read_text()
 
     nodes = {row["key"]: [node["name"] for node in row["nodes"]] for row in read_rows(path)}
     remove_secrets(path, None)
 
-    assert (nodes["cluster of web1"], nodes["cluster of web1 (2)"]) == (["web2", "web1"], ["web1"])
-    assert (nodes["sql-0"], nodes["sql-77"], nodes["mail"]) == (["db0", "db1", "db20"], ["db21"], ["mail-a"])
-    assert len(nodes) == 14 and path.read_text() == written
+    assert sorted(names for key, names in nodes.items() if PSEUDONYM.fullmatch(key)) == [["web1"], ["web2", "web1"]]
+    assert [nodes[key] for key in ("sql-0", "sql-77", "galera12", "shop")] == [["db0", "db1", "db20"], ["db21"], ["galera12-a"], ["new1"]]
+    assert len(nodes) == 15 and path.read_text() == written
 
 
 @pytest.mark.parametrize(

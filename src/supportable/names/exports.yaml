@@ -55,6 +55,22 @@ desktops:
   - {name: Windows desktop, pattern: '(?i)\bwin(dows)?[ _-]?(xp|vista|7|8(\.1)?|1[01](?!\.0)|nt workstation)(?![\d])'}
   - {name: macOS desktop, pattern: '(?i)\bmac ?os'}
 
+# Words that are no passwords where they stand in an inventory, as regular expressions that ignore letter case.
+harmless:
+  # Operating systems and appliances. A row with one of them describes a machine, even if nothing here has its dates.
+  systems: >-
+    linux|unix|windows|[a-z]*bsd|appliance|firmware|embedded|proprietary|android|alpine|arch|gentoo|slackware|mageia|mandriva|nixos|
+    flatcar|coreos|bottlerocket|talos|photon|raspbian|kali|illumos|omnios|smartos|openvms|netware|irix|vxworks|qnx|junos|ios|nx-os|
+    eos|arubaos|comware|vyos|routeros|openwrt|cumulus|sonic|sonicos|fortios|pan-os|gaia|pfsense|opnsense|ipfire|fireware|netscaler|
+    big-ip|ontap|onefs|purity|truenas|freenas|unraid|openmediavault|dsm|qts|cisco|juniper|arista|aruba|brocade|mikrotik|ubiquiti|
+    fortinet|fortigate|sophos|watchguard|barracuda|infoblox|netapp|synology|qnap|nutanix
+  # Programs whose names have a word for a secret, or end in a number.
+  programs: >-
+    keepass(xc)?|lastpass|1password|enpass|nordpass|passbolt|passwordstate|teampass|passenger|password\s(manager|safe|depot)|
+    secret\sserver|secrets\smanager|key\svault|icinga2|samba4|apache2|postfix3|syslog-ng3|(dynamics|office|microsoft|business)365
+  # Parts of the names of clusters and teams.
+  groups: clus|stack|pair|group|pool|farm|team|prod|node|switch|platform|service|operations|support
+
 # Windows lists the servers of SQL Server among the installed software with the words in `engine`. They all have one life cycle.
 sql_server:
   name: '(?i)sql ?server|\bms ?sql'

@@ -1,9 +1,10 @@
 """Removes the secrets from an inventory file (CSV, workbook, JSON or Parquet), so that the server can store it.
 
-Under the header `Server,OS,Password`, the row `db1,RHEL 8,hunter2` becomes `db1,RHEL 8,`. There are three kinds of column:
+Under the header `Server,OS,Password`, the row `db1,RHEL 8,hunter2` becomes `db1,RHEL 8,`. There are four kinds of column:
 
 - needed: the mapping (the user's file that says what each column means) reads it, so it stays;
 - secret: its header names a secret, so it is emptied;
+- free notes: only their releases stay (`free_notes.py`);
 - any other: its cells go through `redact`, which hides what looks like a secret, such as `password=...`.
 
 In any column, a cell that is noted like a secret, as in `Root password,hunter2`, keeps only its facts (`stored_notes.py`).
@@ -16,8 +17,9 @@ import gzip
 import json
 import re
 import zipfile
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress
+from functools import partial
 from itertools import islice, pairwise
 from pathlib import Path
 from typing import Any
@@ -35,10 +37,11 @@ from supportable.fleet.inventory.formats.secret_labels import may_be_label
 from supportable.fleet.inventory.formats.uneven_rows import is_footer
 from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES, SheetCells, cell_text, read_all_sheets
 from supportable.fleet.inventory.formats.workspace import explain_errors
+from supportable.fleet.inventory.free_notes import FreeNotes
 from supportable.fleet.inventory.lazy_libraries import parquet, pyarrow
 from supportable.fleet.inventory.mapping.column_names import resolve_column
 from supportable.fleet.inventory.mapping.model import InventoryMapping
-from supportable.fleet.inventory.stored_notes import find_notes_in_file, find_notes_in_rows
+from supportable.fleet.inventory.stored_notes import NO_MAPPING, find_notes_in_file, find_notes_in_rows, propose_for
 from supportable.redaction.text import SECRET, redact
 
 _JSON_STRING = re.compile(r'("[^"\\\n]*(?:\\.[^"\\\n]*)*")(\s*:\s*)?')
@@ -46,32 +49,27 @@ _JSON_STRING = re.compile(r'("[^"\\\n]*(?:\\.[^"\\\n]*)*")(\s*:\s*)?')
 _JSON_NUMBER = re.compile(r"[\d.]+")
 
 
-def remove_secrets(path: Path, mapping: InventoryMapping | None) -> None:
-    """Rewrite a file without its secrets, except in the columns that the mapping needs."""
-    needed_columns = _list_needed_columns(mapping) if mapping else set()
+def remove_secrets(path: Path, mapping: InventoryMapping | None, pseudonym_key: str = "") -> list[str]:
+    """Rewrite a file without its secrets, except in the columns that the mapping needs. Return the columns of notes that lost words."""
+    mapping = (mapping or NO_MAPPING)._replace(pseudonym_key=pseudonym_key)
+    # An extra column is free text that is only searched for releases, which redaction leaves alone.
+    extra = {column.name for column in mapping.columns if column.is_extra and not is_secret_column(column.name)}
+    needed_columns = mapping.list_needed_columns() - extra
+    reduced: set[str] = set()
+
+    def find_free_notes(sheet: str | None) -> FreeNotes:
+        return FreeNotes(lambda: mapping if mapping.key else propose_for(path, sheet or mapping.sheet, mapping), reduced)
+
     with explain_errors(Place(path.name), "the file cannot be read"):
         if path.suffix.lower() in WORKBOOK_SUFFIXES:
-            _clean_workbook(path, needed_columns, mapping)
+            _clean_workbook(path, needed_columns, mapping, find_free_notes)
         elif format_of_file(path) == "parquet":
-            _clean_parquet(path, needed_columns, find_notes_in_file(path, mapping))
+            _clean_parquet(path, needed_columns, find_notes_in_file(path, mapping), find_free_notes(None))
         elif format_of_file(path) == "json":
-            _clean_json(path, needed_columns, find_notes_in_file(path, mapping))
+            _clean_json(path, needed_columns, find_notes_in_file(path, mapping), find_free_notes(None))
         else:
-            _clean_csv(path, needed_columns, mapping)
-
-
-def _list_needed_columns(mapping: InventoryMapping) -> set[str]:
-    needed_columns = set(mapping.columns_read())
-    # An extra column is free text that is only searched for releases, which redaction leaves alone.
-    extra = [column.name for column in mapping.columns if column.is_extra]
-    needed_columns -= {name for name in extra if not is_secret_column(name)}
-    needed_columns.update(column.name for listing in mapping.lists for column in listing.columns)
-    if mapping.members:
-        needed_columns.update((mapping.members.node, mapping.members.cluster))
-    if mapping.join:
-        needed_columns |= {name.removeprefix(f"{mapping.join.sheet}.") for name in needed_columns}
-        needed_columns.update((mapping.join.column, mapping.join.matches))
-    return needed_columns
+            _clean_csv(path, needed_columns, mapping, find_free_notes(None))
+    return sorted(reduced)
 
 
 def _list_unneeded(names: Sequence[str], needed_columns: Collection[str]) -> list[int]:
@@ -82,11 +80,12 @@ def _list_unneeded(names: Sequence[str], needed_columns: Collection[str]) -> lis
 class _RowCleaner:
     """Cleans the rows below a header. `secret` has the indices of the columns that are emptied."""
 
-    def __init__(self, header: Header, needed_columns: Collection[str]) -> None:
+    def __init__(self, header: Header, needed_columns: Collection[str], free_notes: FreeNotes) -> None:
         self._headers = header.names
         self._needed = needed_columns
         names = header.name_columns(needed_columns)
         self._unneeded = _list_unneeded(names, needed_columns)
+        self._notes = {index: partial(free_notes.reduce, name) for index, name in enumerate(names) if free_notes.covers(name)}
         self.secret = {index for index in self._unneeded if is_secret_column(names[index])}
         if header.is_missing and needed_columns:
             # No title says which column holds passwords, so only those that the mapping reads are kept.
@@ -97,6 +96,9 @@ class _RowCleaner:
         for index in self._unneeded:
             if index < len(cells) and cells[index] != self._headers[index]:
                 cells[index] = "" if index in self.secret else _redact_cell(cells[index])
+        for index, reduce in self._notes.items():
+            if index < len(cells) and cells[index] != self._headers[index]:
+                cells[index] = reduce(cells[index])
         return cells
 
     def clean_title(self, row: Sequence[Any]) -> list[Any]:
@@ -122,9 +124,9 @@ def _replace_notes(row: Sequence[Any], notes: Mapping[str, str]) -> list[Any]:
     return [notes.get(cell_text(cell).strip(), cell) for cell in row]
 
 
-def _clean_workbook(path: Path, needed_columns: Collection[str], mapping: InventoryMapping | None) -> None:
+def _clean_workbook(path: Path, needed_columns: Collection[str], mapping: InventoryMapping, find_notes: Callable[[str], FreeNotes]) -> None:
     sheets = read_all_sheets(path)
-    cleaned = [sheet._replace(rows=_clean_sheet(path, sheet, needed_columns, mapping)) for sheet in sheets]
+    cleaned = [sheet._replace(rows=_clean_sheet(path, sheet, needed_columns, mapping, find_notes(sheet.name))) for sheet in sheets]
     if cleaned != sheets or _may_have_secret_comment(path):
         # The reader goes by content, so the file keeps its name even if that ends in `.ods`.
         _write_workbook(path, cleaned)
@@ -176,14 +178,16 @@ def _make_cell(sheet: Any, value: Any) -> Any:
     return cell
 
 
-def _clean_sheet(path: Path, sheet: SheetCells, needed_columns: Collection[str], mapping: InventoryMapping | None) -> list[list[Any]]:
+def _clean_sheet(
+    path: Path, sheet: SheetCells, needed_columns: Collection[str], mapping: InventoryMapping, free_notes: FreeNotes
+) -> list[list[Any]]:
     rows, first_records = sheet.rows, []
     for line, row in enumerate(rows[:RECORDS_SAMPLED], 1):
         first_records.append(TableRecord(line, join_cells([cell_text(cell) for cell in row], ",")))
     header = detect_header(first_records, ",")
     if header is None:
         return [_clean_free_row(row) for row in rows]
-    cleaner = _RowCleaner(header, needed_columns)
+    cleaner = _RowCleaner(header, needed_columns, free_notes)
     # A sheet may hold further tables, above or below the main one, with passwords under headers of their own.
     above = list(map(LaterTables(header).clean_row, rows[: header.lines_above]))
     below = list(map(LaterTables(header).clean_row, rows[header.last_line :]))
@@ -195,17 +199,17 @@ def _clean_sheet(path: Path, sheet: SheetCells, needed_columns: Collection[str],
     return [*map(cleaner.clean_title, above), *headers, *map(cleaner.clean, below)]
 
 
-def _clean_csv(path: Path, needed_columns: Collection[str], mapping: InventoryMapping | None) -> None:
-    encoding = encoding_of(path, mapping.encoding if mapping else None)
+def _clean_csv(path: Path, needed_columns: Collection[str], mapping: InventoryMapping, free_notes: FreeNotes) -> None:
+    encoding = encoding_of(path, mapping.encoding)
     first_records = list(islice(read_records(path, encoding, None, None), RECORDS_SAMPLED))
     header = detect_header(first_records, None)
-    if header and len(header.names) == 1 and mapping:
+    if header and len(header.names) == 1 and mapping.key:
         # None of the usual delimiters splits the header, but the mapping may state another.
         header = detect_header(first_records, mapping.delimiter)
     if header is None:
         return
     lossless = _choose_lossless_encoding(path, encoding)
-    cleaner = _RowCleaner(header, needed_columns)
+    cleaner = _RowCleaner(header, needed_columns, free_notes)
     later_tables = LaterTables(header)
     notes = _find_notes_in_csv(path, lossless, header, needed_columns, mapping)
     lines: list[str] = []
@@ -232,7 +236,7 @@ def _clean_csv(path: Path, needed_columns: Collection[str], mapping: InventoryMa
 
 
 def _find_notes_in_csv(
-    path: Path, encoding: Encoding, header: Header, needed_columns: Collection[str], mapping: InventoryMapping | None
+    path: Path, encoding: Encoding, header: Header, needed_columns: Collection[str], mapping: InventoryMapping
 ) -> dict[str, str]:
     later_tables = LaterTables(header)
     lines = read_records(path, encoding, header.delimiter, len(header.names))
@@ -292,18 +296,23 @@ def _split_row(record: TableRecord, header: Header) -> list[str] | None:
     return None
 
 
-def _clean_json(path: Path, needed_columns: Collection[str], notes: Mapping[str, str]) -> None:
+def _clean_json(path: Path, needed_columns: Collection[str], notes: Mapping[str, str], free_notes: FreeNotes) -> None:
     """Replace values in the text, because parsing would lose malformed lines and the zero of 8.10."""
     with open_bytes(path) as file:
         text, encoding, _ = decode_with_encoding(file.read())
     needed_keys = _list_needed_keys(needed_columns)
     pieces = []
     position = 0  # The text before this index is in `pieces`.
+    key, value_start = "", 0
     while match := _JSON_STRING.search(text, position):
         string, colon = match.groups("")
         content = _unquote(string)
-        if not colon and (kept := redact(notes.get(content.strip(), content))) != content:
-            string = json.dumps(kept)
+        if colon:
+            key, value_start = content, match.end()
+        else:
+            kept = redact(notes.get(content.strip(), content))
+            kept = free_notes.reduce(key, kept) if match.start() == value_start else kept
+            string = string if kept == content else json.dumps(kept)
         pieces.append(text[position : match.start()] + string + colon)
         position = match.end()
         if colon and _is_unneeded_secret(content, needed_keys):
@@ -344,7 +353,7 @@ def _find_end_of_value(text: str, start: int) -> int:
         return len(text) if end_of_line < 0 else end_of_line
 
 
-def _clean_parquet(path: Path, needed_columns: Collection[str], notes: Mapping[str, str]) -> None:
+def _clean_parquet(path: Path, needed_columns: Collection[str], notes: Mapping[str, str], free_notes: FreeNotes) -> None:
     table = parquet.read_table(path)
     unique = unique_names(table.schema.names)
     cleaned = table
@@ -357,6 +366,9 @@ def _clean_parquet(path: Path, needed_columns: Collection[str], notes: Mapping[s
     for index, field in enumerate(cleaned.schema):
         if notes and not notes.keys().isdisjoint(map(str.strip, _list_distinct(cleaned.column(index)))):
             cells = [cell and notes.get(cell.strip(), cell) for cell in cleaned.column(index).to_pylist()]
+            cleaned = cleaned.set_column(index, field.name, pyarrow.array(cells, pyarrow.string()))
+        if free_notes.covers(field.name) and _list_distinct(cleaned.column(index)):
+            cells = [free_notes.reduce(field.name, cell) for cell in cleaned.column(index).to_pylist()]
             cleaned = cleaned.set_column(index, field.name, pyarrow.array(cells, pyarrow.string()))
         elif pyarrow.types.is_nested(field.type):
             cells = cleaned.column(index).to_pylist()

@@ -11,6 +11,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import Any
 
+from supportable.answer.programs.main_program import is_appliance
 from supportable.errors import InventoryError, MappingError
 from supportable.evidence.names.applications import split_list
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -25,32 +26,33 @@ from supportable.fleet.inventory.mapping.load import read_first_choice
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.proposal.profiles import propose_mapping
 from supportable.fleet.inventory.report import SHOWN_AT_MOST, InventoryTally
+from supportable.fleet.inventory.rows.reduced_notes import reduce_note
 from supportable.redaction.text import SECRET
 
-_NO_MAPPING = InventoryMapping("", "node", key=(), columns=())
+NO_MAPPING = InventoryMapping("", "node", key=(), columns=())
+"""Stands for the mapping of an upload that has none yet."""
 _BEFORE_NUMBER = re.compile(r"(?<=[A-Za-z])(?=\d)")
 _LETTERS_OR_DIGITS = re.compile(r"[^\W\d_]+|\d+")
 
 
 def find_notes_in_rows(
-    path: Path, sheet: str | None, names: Sequence[str], rows: Sequence[Sequence[str]], mapping: InventoryMapping | None
+    path: Path, sheet: str | None, names: Sequence[str], rows: Sequence[Sequence[str]], mapping: InventoryMapping
 ) -> dict[str, str]:
     """Return the replacements for the rows of a CSV file or a sheet, whose columns have these names."""
     columns = [pyarrow.array([row[index] if index < len(row) else "" for row in rows], pyarrow.string()) for index in range(len(names))]
     return _find_notes(path, sheet, [pyarrow.RecordBatch.from_arrays(columns, names=list(names))], mapping)
 
 
-def find_notes_in_file(path: Path, mapping: InventoryMapping | None) -> dict[str, str]:
+def find_notes_in_file(path: Path, mapping: InventoryMapping) -> dict[str, str]:
     """Return the replacements for a file of JSON or Parquet."""
     tables: list[Any] = []
-    with suppress(InventoryError), open_inventory(str(path), key_columns=mapping.key if mapping else ()) as inventory:
+    with suppress(InventoryError), open_inventory(str(path), key_columns=mapping.key) as inventory:
         for source in inventory.sources:
             tables += noted_secrets.read_columns(source, list(source.columns()), InventoryTally())
     return _find_notes(path, None, tables, mapping)
 
 
-def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved_mapping: InventoryMapping | None) -> dict[str, str]:
-    mapping = saved_mapping or _NO_MAPPING
+def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], mapping: InventoryMapping) -> dict[str, str]:
     if mapping.join and any(mapping.join.matches in table.schema.names for table in tables):
         # The mapping calls the column `OS` of the sheet `Hosts` `Hosts.OS`.
         prefix = f"{mapping.join.sheet}."
@@ -60,14 +62,13 @@ def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved_mapp
     if not any(map(noted_secrets.has_label, tables)):
         return {}
     # What a proposal reads stays too, because the user may map another column or sheet later.
-    with suppress(InventoryError, MappingError), open_inventory(str(path), mapping.delimiter, mapping.encoding, sheet=sheet) as inventory:
-        proposal = read_first_choice(propose_mapping(inventory, shows_cells=False))
-        mapping = mapping._replace(columns=(*mapping.columns, *proposal.columns)) if saved_mapping else proposal
+    proposal = propose_for(path, sheet, mapping)
+    mapping = mapping._replace(columns=(*mapping.columns, *proposal.columns)) if mapping.key else proposal
     suspects: Counter[tuple[str, str]] = Counter()
     for table in tables:
         suspects.update(noted_secrets.count_noted_secrets(table, mapping, noted_secrets.find_understood_rows(table, mapping)))
     secrets = noted_secrets.select_secrets(suspects, tables)
-    names = noted_secrets.number_secret_names(suspects, secrets, mapping)
+    names = noted_secrets.make_pseudonyms(suspects, secrets, mapping)
     replacements = {}
     for name, text in suspects:
         if fold_name(text) in secrets:
@@ -75,11 +76,20 @@ def _find_notes(path: Path, sheet: str | None, tables: Sequence[Any], saved_mapp
     return {text: replacement for text, replacement in replacements.items() if replacement != text}
 
 
+def propose_for(path: Path, sheet: str | None, mapping: InventoryMapping) -> InventoryMapping:
+    """Return the proposed mapping of a file or sheet. If there is none, return `mapping`."""
+    with suppress(InventoryError, MappingError), open_inventory(str(path), mapping.delimiter, mapping.encoding, sheet=sheet) as inventory:
+        return read_first_choice(propose_mapping(inventory, shows_cells=False))._replace(pseudonym_key=mapping.pseudonym_key)
+    return mapping
+
+
 def _keep_facts(tables: Sequence[Any], mapping: InventoryMapping, name: str, text: str) -> str:
     """Return the shortest form of a cell in the column `name` that gives the same facts and names the same releases."""
-    if " " in text and list_releases(text):
-        return text  # A sentence may say that its release is a former one.
     row = _find_row(tables, name, text) if name in mapping.columns_read() else None
+    if " " in text and (list_releases(text) or is_appliance(text)):
+        return reduce_note(text, lambda shorter: _read_cell_as_mapped(row, mapping, name, shorter))
+    if row is not None and noted_secrets.names_system(text):
+        return text
     cells = _read_cell_as_mapped(row, mapping, name, text)
     if any(_is_brand_with_number(text, cell) for cell in cells):
         return SECRET

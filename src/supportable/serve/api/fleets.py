@@ -9,8 +9,8 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of_keys, reply, reply_when_ready
-from supportable.serve.use_cases import fleets
-from supportable.serve.use_cases.fleets import CLUSTERS, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, SHEET, UNTIL, Fleet
+from supportable.serve.use_cases import fleets, update_offers
+from supportable.serve.use_cases.fleets import CLUSTERS, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, NEXT_SHEET, SHEET, UNTIL, Fleet
 from supportable.serve.web.calls import MEDIA, Call, Route
 
 
@@ -42,7 +42,7 @@ def get_fleet(call: Call) -> Response:
 
 def update_fleet(call: Call) -> Response:
     """Replace the export, the list of clusters or the mapping. An export that is empty, much smaller or unreadable is held."""
-    return reply(_fleet_json(call, fleets.update(call, call["mapping"])))
+    return reply(_fleet_json(call, update_offers.update_fleet(call, call["mapping"])))
 
 
 def delete_fleet(call: Call) -> Response:
@@ -84,7 +84,9 @@ ROUTES = (
         all_owners=True,
     ),
     Route(f"GET {_FLEET_PATH}", get_fleet, response="Fleet"),
-    Route(f"PATCH {_FLEET_PATH}", update_fleet, (EXPORT, CLUSTERS, MAPPING, HELD_DECISION), body_max=EXPORT_MAX, response="Fleet"),
+    Route(
+        f"PATCH {_FLEET_PATH}", update_fleet, (EXPORT, NEXT_SHEET, CLUSTERS, MAPPING, HELD_DECISION), body_max=EXPORT_MAX, response="Fleet"
+    ),
     Route(f"DELETE {_FLEET_PATH}", delete_fleet, status=204),
     Route(f"GET {_FLEET_PATH}/check", check_fleet, response="FleetReport", may_wait=True),
     Route(f"GET {_FLEET_PATH}/answers.csv", fleet_answers, response=MEDIA["csv"], may_wait=True),

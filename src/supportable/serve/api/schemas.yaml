@@ -382,9 +382,9 @@ Fleet:
     files: {type: object, additionalProperties: {type: object, required: [name, sha256], properties: {name: *text, sha256: *text}}}
     held:
       type: [object, "null"]
-      description: A newer export that was not imported. Confirm or discard it with `held` in a PATCH request. An `offered` one is imported on the fleet's page.
+      description: A newer export that was not imported. Confirm or discard it with `held` in a PATCH request. An `offered` one is imported on the fleet's page. For `which-sheet`, send `sheet`.
       required: [name, at, person, reason, detail]
-      properties: {name: *text, at: *moment, person: *text, reason: {enum: [empty, smaller, emptied-column, unreadable, no-rows, offered]}, detail: *text}
+      properties: {name: *text, at: *moment, person: *text, reason: {enum: [empty, smaller, emptied-column, unreadable, no-rows, offered, which-sheet]}, detail: *text}
 Risk:
   type: object
   description: A problem that somebody accepted until a date. It changes no status.

@@ -34,6 +34,8 @@ def scan_exports(database: Database, cutoffs: Cutoffs) -> None:
         if export.reason == held.HoldReason.OFFERED:
             continue  # Whoever uploaded it is being asked what it is.
         advice = "Confirm it, discard it, or upload another export." if export.can_be_confirmed else "Upload another export."
+        if export.sheets:
+            advice = "Choose the sheet, or discard it."
         lines = (f"{export.name}, from {export.person}: {export.message}.", advice)
         event = Event(IMPORT_FAILED, "", "", "the latest export was not imported", lines, "/files", {"reason": export.reason.value})
         failed |= _for_all_recipients(database, export.fleet, export.id, event)

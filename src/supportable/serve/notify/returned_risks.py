@@ -1,8 +1,11 @@
-"""Notifies of problems that count again because their acceptance has ended or was withdrawn.
+"""Notifies of problems that count again because their acceptance has ended, was withdrawn, or was for another owner.
 
 A person can accept a problem as a risk until a date: for one system, for all systems of an owner, or for all systems. An acceptance's
 `system` and `owner` are empty where it is not limited to one.
 """
+
+from collections.abc import Sequence
+from typing import NamedTuple
 
 from supportable.formatting.words import day_in_words
 from supportable.serve.notify import events
@@ -11,7 +14,17 @@ from supportable.serve.storage import acceptances, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.selection import Selection
-from supportable.serve.storage.summaries import STATUSES
+from supportable.serve.storage.summaries import STATUSES, AnswerSummary
+
+
+class RiskHolder(NamedTuple):
+    """The system that has a problem. `deployment` is empty for a row of a fleet."""
+
+    id: str
+    name: str
+    owner: str
+    deployment: str
+    summary: AnswerSummary
 
 
 def scan_acceptances(database: Database) -> None:
@@ -25,7 +38,7 @@ def scan_acceptances(database: Database) -> None:
         events.record(database, new_events)
 
 
-def list_returned_risks(database: Database, acceptance: Acceptance, *, withdrawn_by: str = "") -> list[Event]:
+def list_returned_risks(database: Database, acceptance: Acceptance, *, cause: str = "that date has passed") -> list[Event]:
     """Return an event for each system that still has the problem, unless another acceptance covers it."""
     others = acceptances.of_problem(database, acceptance.problem)
     other_scopes = {(other.system, other.owner) for other in others}
@@ -33,22 +46,26 @@ def list_returned_risks(database: Database, acceptance: Acceptance, *, withdrawn
     ids = (acceptance.system,) if acceptance.system else None
     ticket = f" ({acceptance.ticket})" if acceptance.ticket else ""
     decision = f"{acceptance.person} had accepted it until {day_in_words(acceptance.until)}{ticket}: {acceptance.reason.rstrip('.')}."
-    cause = f"{withdrawn_by} withdrew the acceptance" if withdrawn_by else "that date has passed"
     new_events = []
     for system in selection.list_systems(database, Selection(owners=owners, ids=ids, risk=acceptance.problem)):
         for_all, for_its_owner, for_itself = ("", ""), ("", system.owner), (system.id, system.owner)
         if other_scopes & {for_all, for_its_owner, for_itself}:
             continue
-        event = Event(
-            kind=RISK_RETURNED,
-            name=system.name,
-            owner=system.owner,
-            summary=f"{system.summary.label} (no longer an accepted risk)",
-            lines=(acceptance.problem, decision, f"Cause: {cause}."),
-            path=events.system_path(system.id, system.deployment),
-            details={"status": system.summary.status, "until": acceptance.until, "ticket": acceptance.ticket},
-            system=system.id,
-            rank=list(STATUSES).index(system.summary.status),
-        )
-        new_events.append(event)
+        holder = RiskHolder(system.id, system.name, system.owner, system.deployment, system.summary)
+        new_events.append(make_risk_event(holder, acceptance, [decision, f"Cause: {cause}."]))
     return new_events
+
+
+def make_risk_event(system: RiskHolder, acceptance: Acceptance, explanation: Sequence[str]) -> Event:
+    """Return the event for a system whose problem counts again."""
+    return Event(
+        kind=RISK_RETURNED,
+        name=system.name,
+        owner=system.owner,
+        summary=f"{system.summary.label} (no longer an accepted risk)",
+        lines=(acceptance.problem, *explanation),
+        path=events.system_path(system.id, system.deployment),
+        details={"status": system.summary.status, "until": acceptance.until, "ticket": acceptance.ticket},
+        system=system.id,
+        rank=list(STATUSES).index(system.summary.status),
+    )

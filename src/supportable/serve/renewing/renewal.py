@@ -42,6 +42,7 @@ from supportable.serve.storage.answers import StoreOptions
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.fleet_secrets import hide_stored_names
 from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.placeholders import end_risks_of_placeholders
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, StoredFleet
 from supportable.serve.work.fleet_answers import renew_fleet
 from supportable.serve.work.workers import RUNNING_MAX, Progress, TaskLimits, Workers
@@ -132,6 +133,7 @@ class Renewal:
     def start(self) -> None:
         with open_database(self._folder.database) as database:
             hide_stored_names(database)
+            end_risks_of_placeholders(database, notify=self._notify)
             self._agreement.join(database, self._question().as_of)
         self._thread.start()
 

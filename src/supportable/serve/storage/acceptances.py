@@ -195,9 +195,12 @@ class AcceptedRisks:
 
     def describe(self, system: str, owner: str, findings: Iterable[StoredProblem]) -> dict[str, str]:
         """Return the note on each accepted problem of a system, by the problem's text."""
+        return {text: entry.note for text, entry in self.find(system, owner, findings).items()}
+
+    def find(self, system: str, owner: str, findings: Iterable[StoredProblem]) -> dict[str, Acceptance]:
+        """Return the acceptance of each accepted problem of a system, by the problem's text."""
         candidates = (*self._by_system.get("", ()), *self._by_system.get(system, ()))
-        of_system = [entry for entry in candidates if entry.owner in ("", owner)]
-        return {text: entry.note for text, entry in match_to_problems(of_system, findings).items()}
+        return match_to_problems([entry for entry in candidates if entry.owner in ("", owner)], findings)
 
 
 def add(database: Database, acceptance: Acceptance, *, deployment: str) -> None:

@@ -23,7 +23,7 @@ from typing import NamedTuple
 from supportable.serve.identifying.identity import ClusterIdentity, identity_from_json, identity_to_json
 from supportable.serve.notify import events, settling
 from supportable.serve.notify.reminders import record_reminders
-from supportable.serve.storage import acceptances, joined
+from supportable.serve.storage import acceptances, joined, placeholders
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.differences import (
     StoredSystem,
@@ -35,6 +35,7 @@ from supportable.serve.storage.differences import (
     record_changes,
 )
 from supportable.serve.storage.names import NAME_MAX, NamedSystem, index_names
+from supportable.serve.storage.owner_changes import note_owner_changes
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes, basis_of
 from supportable.serve.storage.summaries import STATUSES, AnswerSummary, list_reworded, summary_from_json, summary_to_json, to_filter_term
 
@@ -139,10 +140,12 @@ def store_answers(
 
     run = options.run or new_run()
     differences = list_differences(old_basis, basis, old=old_systems, new=new_systems, summaries=old_answers | new_answers)
-    has_same_facts = False
+    has_same_facts = old_basis is not None and (old_basis.facts, old_basis.mapping) == (basis.facts, basis.mapping)
+    if has_same_facts and source.fleet:
+        placeholders.keep_risks_of_systems(database, old_systems, new_systems)
+    differences, returned_risks = note_owner_changes(database, source, differences, basis.day)
     if old_basis:
         record_changes(database, source, run, differences)
-        has_same_facts = (old_basis.facts, old_basis.mapping) == (basis.facts, basis.mapping)
         if has_same_facts and old_basis.policy != basis.policy:
             # An accepted risk names its problem by its text, which a policy may reword.
             # The summaries in `differences` would not do here: they no longer show whether a date has moved.
@@ -154,17 +157,28 @@ def store_answers(
         stage = events.HELD if options.run or has_same_facts else events.READY
         recorded_run = run if old_basis else ""
         settling.announce(database, source, list(list_transitions(database, source, recorded_run, differences, basis.day)), stage)
-        events.record(database, list(list_removals(database, source, differences)), stage)
+        events.record(database, [*list_removals(database, source, differences), *returned_risks], stage)
         record_reminders(database, basis.day, stage, source.id)
 
 
 def _with_earlier_ids(new: SystemsById, old: SystemsById) -> dict[str, StoredSystem]:
-    """Let a row whose name changed only in letter case, from `a07` to `A07`, keep its id, and with it its links, risks and history."""
-    missing_id_by_name = {row.name.casefold(): system for system, row in old.items() if system not in new}
+    """Let a row keep its id, and with it its links, risks and history, if its name changed only in letter case, from `a07` to `A07`.
+
+    The same goes for one whose name was or is hidden, if its machines are the same.
+    """
+    missing = {system: row for system, row in old.items() if system not in new}
+    id_by_name = {row.name.casefold(): system for system, row in missing.items()}
+    id_by_machines = {frozenset(identity_from_json(row.names).nodes): system for system, row in missing.items()}
     systems = {}
     for system, row in new.items():
-        kept_id = system if system in old else missing_id_by_name.pop(row.name.casefold(), system)
-        systems[kept_id] = row
+        earlier_id = None
+        if missing and system not in old:
+            earlier_id = id_by_name.get(row.name.casefold())
+            machines = frozenset(identity_from_json(row.names).nodes)
+            twin = id_by_machines.get(machines) if machines else None
+            if twin and not earlier_id and any(map(placeholders.is_stand_in, (row.name, old[twin].name))):
+                earlier_id = twin
+        systems[earlier_id if earlier_id and earlier_id not in systems else system] = row
     return systems
 
 

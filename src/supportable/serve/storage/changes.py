@@ -1,7 +1,7 @@
-"""Reads the record of changes: which system is worse, open, better, new or gone, or has another release. `differences.py` writes it.
+"""Reads the record of changes: which system is worse, open, better, new or gone, or has another release or owner.
 
-A *run* is one judging of a fleet or deployment, or one pass over many deployments, that changed answers. The id of a change begins with
-the id of its run, which is digits that count down. So sorting by id lists the newest run first.
+`differences.py` writes it. A *run* is one judging of a fleet or deployment, or one pass over many deployments, that changed answers.
+The id of a change begins with the id of its run, which is digits that count down. So sorting by id lists the newest run first.
 
 Only these fields of a `Selection` (a filter for systems) apply here, because a system that was removed has no others: owners,
 fleet, every_row, ids, change and run.
@@ -12,6 +12,7 @@ fleet, every_row, ids, change and run.
 from typing import NamedTuple
 
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.differences import BEFORE_EARLIER_OWNER
 from supportable.serve.storage.selection import Selection, Where
 from supportable.serve.storage.summaries import CHANGE_KINDS
 
@@ -64,7 +65,17 @@ def list_changes(database: Database, selection: Selection, *, after: str = "", l
     columns = "c.id, c.run, c.at, c.fleet, c.system, c.name, c.owner, c.kind, c.cause, c.why, c.old_status, c.new_status"
     listed = Where("s.tenant = c.tenant AND s.id = c.system").among("s.owner", selection.owners)
     query = f"SELECT {columns}, EXISTS (SELECT 1 FROM systems s WHERE {listed}) FROM changes c WHERE {where} ORDER BY c.id LIMIT ?"
-    return [RecordedChange._make((*row[:-1], bool(row[-1]))) for row in database.rows(query, *listed.values, *where.values, limit)]
+    rows = database.rows(query, *listed.values, *where.values, limit)
+    return [_name_owners(RecordedChange._make((*row[:-1], bool(row[-1]))), selection) for row in rows]
+
+
+def _name_owners(change: RecordedChange, selection: Selection) -> RecordedChange:
+    """Say that the owner changed, if it did. Somebody who is limited to some owners does not learn the names of others."""
+    why, _, earlier_owner = change.why.partition(BEFORE_EARLIER_OWNER)
+    if not earlier_owner:
+        return change
+    origin = f" from {earlier_owner}" if selection.owners is None or earlier_owner in selection.owners else ""
+    return change._replace(why=f"The owner changed{origin} to {change.owner}. {why}".rstrip())
 
 
 def list_runs(database: Database, selection: Selection, *, limit: int) -> list[ChangeRun]:

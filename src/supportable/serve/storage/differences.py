@@ -55,6 +55,8 @@ class AnswerDifference(NamedTuple):
 
 SystemsById = Mapping[str, StoredSystem]
 _NO_ROW = StoredSystem("", "", "", "", "")
+BEFORE_EARLIER_OWNER = "\x1f"
+"""If a system got another owner, its recorded `why` ends with this sign and the earlier one, whom not every reader may see."""
 
 
 def has_come_to_end_soon(summary: AnswerSummary, earlier_day: str, day: str) -> bool:
@@ -65,7 +67,7 @@ def has_come_to_end_soon(summary: AnswerSummary, earlier_day: str, day: str) -> 
 def list_differences(
     before: AnswerBasis | None, after: AnswerBasis, *, old: SystemsById, new: SystemsById, summaries: Mapping[str, AnswerSummary]
 ) -> list[AnswerDifference]:
-    """Return the systems that arrived, left, or have another answer or group. `summaries` has the old and the new answers by id."""
+    """Return the systems that arrived, left, or have another answer, group or owner. `summaries` has the old and the new answers by id."""
     days = (before.day if before else after.day, after.day)
     ending_soon = {answer for answer, summary in summaries.items() if has_come_to_end_soon(summary, *days)}
 
@@ -99,7 +101,10 @@ def list_differences(
     differences = []
     for system, row in {**old, **new}.items():
         earlier, later = old.get(system, _NO_ROW), new.get(system, _NO_ROW)
-        if earlier.answer != later.answer or later.answer in ending_soon:
+        if earlier.answer == later.answer and earlier.owner != later.owner and later.answer not in ending_soon:
+            cause = causes.cause_of(before or after, after._replace(day=days[0]), None, None, same_row=False)
+            differences.append(AnswerDifference(system, row, earlier.owner, summaries[row.answer], summaries[row.answer], cause, None))
+        elif earlier.answer != later.answer or later.answer in ending_soon:
             same_row = bool(row.facts) and earlier.facts == later.facts
             differences.append(AnswerDifference(system, row, earlier.owner or row.owner, *compare(earlier.answer, later.answer, same_row)))
     return differences
@@ -108,9 +113,11 @@ def list_differences(
 def record_changes(database: Database, source: AnswerSource, run: str, differences: Iterable[AnswerDifference]) -> None:
     """Record every answer that changed. Nothing else writes these rows, and this runs in the transaction of the change."""
     at, rows = clock.now(), []
-    for system, row, _, was, now, cause, change in differences:
+    for system, row, earlier_owner, was, now, cause, change in differences:
         if change is not None:
             kind, why = change
+            if earlier_owner != row.owner:
+                why += BEFORE_EARLIER_OWNER + earlier_owner
             # `changes.py` lists by this id: by run, then the worst kind first, then by name.
             change_id = f"{run}{CHANGE_KINDS.index(kind)}{row.name.casefold()[:40]} {system}"
             statuses = (was.status if was else "", now.status if now else "")

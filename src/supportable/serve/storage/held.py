@@ -3,6 +3,7 @@
 The fleet keeps its previous files meanwhile. The export is held until somebody confirms or discards it, or a usable one arrives.
 """
 
+import json
 from collections.abc import Iterable
 from enum import StrEnum
 from pathlib import Path
@@ -15,7 +16,8 @@ class HoldReason(StrEnum):
     """Why an export is held. `EMPTY` has rows but no systems, and the mapping does not fit one that is `UNREADABLE`.
 
     `NO_ROWS` is a file from which no row could be read at all. An `OFFERED` file was uploaded as a new fleet, and may be the update of
-    this one (`use_cases/update_offers.py`). Neither can be confirmed.
+    this one (`use_cases/update_offers.py`). With `WHICH_SHEET`, somebody must name the one to read.
+    None of these three can be confirmed.
     """
 
     EMPTY = "empty"
@@ -24,12 +26,13 @@ class HoldReason(StrEnum):
     UNREADABLE = "unreadable"
     NO_ROWS = "no-rows"
     OFFERED = "offered"
+    WHICH_SHEET = "which-sheet"
 
 
 class HeldExport(NamedTuple):
     """`name` is that of the file, `mapping` the one that was sent with it, and `inspection` what was found in it, as JSON.
 
-    Of an offered file, `inspection` has the other fields of the form.
+    Of an offered file, `inspection` has the other fields of the form. Of one with several sheets, it lists them under `sheets`.
     """
 
     fleet: str
@@ -44,7 +47,12 @@ class HeldExport(NamedTuple):
 
     @property
     def can_be_confirmed(self) -> bool:
-        return self.reason not in (HoldReason.NO_ROWS, HoldReason.OFFERED)
+        return self.reason not in (HoldReason.NO_ROWS, HoldReason.OFFERED, HoldReason.WHICH_SHEET)
+
+    @property
+    def sheets(self) -> list[str]:
+        """The sheets to choose from."""
+        return list(json.loads(self.inspection).get("sheets", ()))
 
 
 def by_fleet(database: Database) -> dict[str, HeldExport]:
@@ -62,9 +70,10 @@ def store(database: Database, export: HeldExport, files: Iterable[tuple[str, Pat
         database.write_file("INSERT INTO held_files VALUES ('local', ?, ?, ?, ?, ?)", *values, file=path, into=("held_files", "data"))
 
 
-def read_export(database: Database, fleet: str) -> bytes:
-    """Return the content of the held export of a fleet."""
-    return bytes(database.rows("SELECT data FROM held_files WHERE tenant = 'local' AND fleet = ? AND role = 'export'", fleet)[0][0])
+def read_files(database: Database, fleet: str) -> dict[str, tuple[str, bytes]]:
+    """Return the name and content of each held file of a fleet, by role."""
+    query = "SELECT role, name, data FROM held_files WHERE tenant = 'local' AND fleet = ?"
+    return {role: (name, bytes(data)) for role, name, data in database.rows(query, fleet)}
 
 
 def release(database: Database, fleet: str) -> list[str]:

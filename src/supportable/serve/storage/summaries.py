@@ -66,7 +66,7 @@ RISK = "risk"
 """The kind of term by which somebody accepts a problem as a known risk: see `StoredProblem.listed_risk`."""
 CHANGED = "changed"
 CHANGE_KINDS = (*ANSWER_CHANGE_KINDS, CHANGED)
-"""The kinds in the record of changes. A system has `changed` if it has another release, and is neither better nor worse."""
+"""The kinds in the record of changes. A system has `changed` if it has another release or owner, and is neither better nor worse."""
 TERM_MAX = 500
 _UNNAMED = ("other", "none")
 _STORED_KEYS = (

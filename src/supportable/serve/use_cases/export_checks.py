@@ -26,7 +26,9 @@ class SuspectExport(Refusal):
     """An export that is not imported unless somebody confirms it."""
 
     def __init__(self, reason: HoldReason, problems: Iterable[ErrorDetail]) -> None:
-        super().__init__(409 if reason in (HoldReason.EMPTY, HoldReason.SMALLER, HoldReason.EMPTIED_COLUMN) else 422, "")
+        super().__init__(
+            409 if reason in (HoldReason.EMPTY, HoldReason.SMALLER, HoldReason.EMPTIED_COLUMN, HoldReason.WHICH_SHEET) else 422, ""
+        )
         self.reason, self.problems = reason, tuple(problems)
 
     @property

@@ -8,7 +8,8 @@ somebody confirms or discards it; `export_checks.py` decides.
 """
 
 import json
-from collections.abc import Callable, Hashable, Mapping, Sequence
+import re
+from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from functools import partial
 from pathlib import PurePath
 from secrets import token_hex
@@ -18,13 +19,16 @@ from typing import Any, NamedTuple
 from supportable.errors import ErrorDetail
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
+from supportable.files.yaml_text import key_text
+from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES
+from supportable.formatting.words import joined as join_words
 from supportable.serve import clock
 from supportable.serve.access import audit
 from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import acceptances, held, joined
-from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_profile
+from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_profile, load_pseudonym_key
 from supportable.serve.storage.held import HeldExport, HoldReason
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import AnswerSource, StoredFleet
@@ -53,6 +57,7 @@ CLUSTERS = Input(
     help="Only needed if the export does not show each machine's cluster. Choose its columns in the mapping afterwards.",
 )
 SHEET = Input("sheet", "Sheet", maximum=120, help="For a workbook, or the list of a JSON file. Default: the sheet with the most releases.")
+NEXT_SHEET = SHEET._replace(help="For a workbook. It replaces the sheet in the mapping. Without a file, it is that of the held export.")
 MAPPING = Input("mapping", "Mapping (YAML)", "text", maximum=200_000)
 CONFIRM, DISCARD = "confirm", "discard"
 HELD_DECISION = Input(
@@ -62,6 +67,8 @@ HELD_DECISION = Input(
     help="What to do with an export that was held. With a file, `confirm` imports that file however little it holds.",
 )
 UNTIL = Input("until", "Forecast until", "day", help="Leave it empty for three years from today.")
+_REDUCED_NOTES = {"export": "reduced notes", "clusters": "reduced notes of clusters"}
+"""For each role of a file, the key in a fleet's profile that lists its columns of which only the releases are stored."""
 
 
 class Fleet(NamedTuple):
@@ -98,10 +105,11 @@ def prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, An
     That changes the files, so their digests in `call.given` are replaced too.
     """
     profile: dict[str, Any] = {}
+    key = load_pseudonym_key(call.database)
     for role, upload in _uploads(call).items():
         is_export = role == "export"
-        task = partial(fleet_tasks.prepare_upload, upload.path, sheet if is_export else None, mapping, is_export=is_export)
-        digest, inspection = call.console.readers.start(task).result()
+        task = partial(fleet_tasks.prepare_upload, upload.path, sheet if is_export else None, mapping, key, is_export=is_export)
+        digest, inspection, profile[_REDUCED_NOTES[role]] = call.console.readers.start(task).result()
         call.given = {**call.given, role: upload._replace(digest=digest)}
         if is_export:
             profile |= {**inspection, joined.FROM_FORM: not call.is_from_program}
@@ -116,9 +124,21 @@ def _find_sheet_name(mapping: str) -> str | None:
     return sheet.text if isinstance(sheet, YamlScalar) else None
 
 
+def _with_named_sheet(call: Call, mapping: str) -> str:
+    """Return a mapping that reads the sheet which the request names. Its comments stay."""
+    sheet = call.given.get("sheet")
+    if not (sheet and mapping) or _find_sheet_name(mapping) == sheet:
+        return mapping
+    without_sheet = re.sub(r"(?m)^sheet:.*\n?", "", mapping)
+    with_sheet, keys = re.subn(r"(?m)^(?=key:)", lambda _: f"sheet: {key_text(sheet)}\n", without_sheet)
+    if not keys:
+        raise Refusal(422, "the sheet cannot be added to a mapping in this layout", "send a mapping that has it under `sheet`")
+    return with_sheet
+
+
 def create(call: Call) -> Fleet:
     """Save a readable export with the mapping that was sent, or with a proposed one."""
-    mapping = call.given.get("mapping", "")
+    mapping = _with_named_sheet(call, call.given.get("mapping", ""))
     inspection = prepare_uploads(call, call["sheet"] or _find_sheet_name(mapping), mapping)
     name = call["name"] or PurePath(call["export"].path.name).stem
     new = call.database.find_free_id("fleets", name=name)
@@ -141,6 +161,10 @@ def update(call: Call, mapping: str) -> Fleet:
     fleet, decision, uploads = load(call), call.given.get("held"), _uploads(call)
     if not (mapping or uploads or decision):
         raise Refusal(422, "nothing new was sent", "send a file or a mapping")
+    if call.given.get("sheet"):
+        mapping = _with_named_sheet(call, mapping or fleet.mapping)
+    if mapping:
+        _check_stored_notes(fleet, mapping, sent_roles=uploads)
     if decision == CONFIRM and not uploads:
         return _confirm(call, fleet, mapping)
     inspection = _inspect_or_hold(call, fleet, mapping) if uploads else {}
@@ -153,6 +177,15 @@ def update(call: Call, mapping: str) -> Fleet:
     if not (mapping or uploads):
         return fleet
     return _finish_change(call, fleet.id, mapping=mapping, roles=list(uploads), inspection=inspection)
+
+
+def _check_stored_notes(fleet: Fleet, mapping: str, *, sent_roles: Collection[str]) -> None:
+    """Refuse a mapping that reads words which were omitted from a stored file, unless that file is sent again."""
+    for role, (name, _) in fleet.files.items():
+        missed = fleet_tasks.find_missed_notes(fleet.profile.get(_REDUCED_NOTES[role], ()), fleet.mapping, mapping)
+        if missed and role not in sent_roles:
+            message = f"this mapping needs more of `{missed[0]}` than its releases, and only those were stored"
+            raise Refusal(422, message, f"send {name} again, together with the mapping")
 
 
 def _uploads(call: Call) -> dict[str, Upload]:
@@ -172,7 +205,12 @@ def _inspect_or_hold(call: Call, fleet: Fleet, mapping: str) -> dict[str, Any]:
     candidate = fleet._replace(mapping=mapping or fleet.mapping)
     try:
         with suspect_if_refused(HoldReason.NO_ROWS):
-            inspection = prepare_uploads(call, _find_sheet_name(candidate.mapping), candidate.mapping)
+            sheets = [] if _find_sheet_name(mapping) else _find_sheets_in_doubt(call, candidate)
+            inspection = prepare_uploads(call, sheets[0] if sheets else _find_sheet_name(candidate.mapping), candidate.mapping)
+        if sheets:
+            inspection = {"sheets": sheets}
+            names = join_words([f"`{sheet}`" for sheet in sheets])
+            raise SuspectExport(HoldReason.WHICH_SHEET, [ErrorDetail(f"the workbook has a new sheet, and the mapping fits {names}")])
         if call.given.get("held") != CONFIRM:
             candidate = candidate._replace(files=_files_after(call, fleet))
             paths = {upload.digest: upload.path for upload in _uploads(call).values()}
@@ -183,13 +221,21 @@ def _inspect_or_hold(call: Call, fleet: Fleet, mapping: str) -> dict[str, Any]:
     return inspection
 
 
+def _find_sheets_in_doubt(call: Call, fleet: Fleet) -> list[str]:
+    export = call.given.get("export")
+    if not export or not export.path.name.lower().endswith(WORKBOOK_SUFFIXES):
+        return []
+    task = partial(fleet_tasks.find_sheets_in_doubt, _describe_for_worker(call, fleet), call.console.question(), export.path)
+    return call.console.readers.start(task).result()
+
+
 def _hold(call: Call, fleet: Fleet, suspect: SuspectExport, *, mapping: str, inspection: Mapping[str, Any]) -> None:
     """Store a suspect export for a later decision, and add to `suspect` what to do next. This commits, because the request then fails."""
     uploads, person = _uploads(call), call.who.person
     name = " and ".join(upload.path.name for upload in uploads.values())
     found = json.dumps(inspection)
     export = HeldExport(fleet.id, token_hex(8), clock.now(), person, name, suspect.reason, suspect.explanation, mapping, found)
-    files = [(role, upload.path, upload.digest) for role, upload in uploads.items()] if export.can_be_confirmed else []
+    files = [(role, upload.path, upload.digest) for role, upload in uploads.items()] if export.reason != HoldReason.NO_ROWS else []
     call.database.begin()
     load(call)  # it may have been deleted meanwhile
     held.store(call.database, export, files)
@@ -198,6 +244,8 @@ def _hold(call: Call, fleet: Fleet, suspect: SuspectExport, *, mapping: str, ins
     call.database.commit()
     call.console.notifier.wake()
     hint = "confirm it with `held=confirm`, or send another" if export.can_be_confirmed else "send another"
+    if export.sheets:
+        hint = "name the one to read with `sheet=NAME`"
     suspect.problems += (ErrorDetail("the export was not imported, and the fleet is unchanged", None, hint),)
 
 

@@ -35,15 +35,19 @@ DECISION_INPUTS = (
 
 
 class AcceptedRisk(NamedTuple):
-    """An acceptance, with how many of the sender's `systems` have its problem. If it is for one system, `name` is that system's."""
+    """An acceptance, with how many of the sender's `systems` have its problem. If it is for one system, `name` is that system's.
+
+    `new_owner` is set if that system has left the owner for whom the risk was accepted, and the sender may still see it.
+    """
 
     acceptance: Acceptance
     systems: int
     name: str
+    new_owner: str | None = None
 
     @property
     def has_ended(self) -> bool:
-        return self.acceptance.until < clock.today()
+        return self.acceptance.until < clock.today() or self.new_owner is not None
 
 
 class SystemRisks(NamedTuple):
@@ -132,7 +136,7 @@ def withdraw(call: Call) -> None:
     risk = _build_risk(call, acceptance)
     acceptances.remove(call.database, acceptance.id)
     if call.console.settings.notifications is not None and not risk.has_ended:
-        events.record(call.database, list_returned_risks(call.database, acceptance, withdrawn_by=call.who.person))
+        events.record(call.database, list_returned_risks(call.database, acceptance, cause=f"{call.who.person} withdrew the acceptance"))
     call.audit(audit.DELETION, f"Withdrew the acceptance of a risk for {_describe_scope(risk)}: {acceptance.problem}")
 
 
@@ -148,9 +152,10 @@ def _build_risk(call: Call, acceptance: Acceptance) -> AcceptedRisk:
     if acceptance.system:
         affected = affected._replace(ids=(acceptance.system,))
     count = sum(selection.count_statuses(call.database, affected).values())
-    query = "SELECT name FROM systems WHERE tenant = 'local' AND id = ? AND owner = ?"
-    name_row = call.database.row(query, acceptance.system, acceptance.owner) if acceptance.system else None
-    return AcceptedRisk(acceptance, count, name_row[0] if name_row else "")
+    row = call.database.row("SELECT name, owner FROM systems WHERE tenant = 'local' AND id = ?", acceptance.system)
+    if row is None or (call.who.owners is not None and row["owner"] not in call.who.owners):
+        return AcceptedRisk(acceptance, count, "")
+    return AcceptedRisk(acceptance, count, row["name"], None if row["owner"] == acceptance.owner else row["owner"])
 
 
 def _describe_scope(risk: AcceptedRisk) -> str:

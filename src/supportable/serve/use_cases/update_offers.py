@@ -46,16 +46,27 @@ def make_offer(call: Call) -> str:
     return fleet.id
 
 
+def update_fleet(call: Call, mapping: str) -> Fleet:
+    """Update the requested fleet. A sheet without a file is that of the held workbook."""
+    export = fleets.held_export(call, call.part("fleet"))
+    if export and export.reason == HoldReason.WHICH_SHEET and call["sheet"] and not call["export"]:
+        return take_offer(call, export._replace(mapping=mapping or export.mapping), as_new_fleet=False)
+    return fleets.update(call, mapping)
+
+
 def take_offer(call: Call, export: HeldExport, *, as_new_fleet: bool) -> Fleet:
-    """Import an offered file as if it had just been uploaded, to its fleet or as a new one. An update may raise `SuspectExport`."""
-    content = held.read_export(call.database, export.fleet)
+    """Import a held file as if it had just been uploaded, to its fleet or as a new one. An update may raise `SuspectExport`."""
+    files = held.read_files(call.database, export.fleet)
     call.database.roll_back()  # Reading the file is slow, and must not keep other writers out.
     with TemporaryDirectory(dir=call.console.folder.scratch) as folder:
-        path = Path(folder) / export.name
-        path.write_bytes(content)
-        call.given = {**json.loads(export.inspection), "export": Upload(export.name, path, sha256(content).hexdigest())}
+        given = {**call.given, **json.loads(export.inspection)}
+        for role, (name, content) in files.items():
+            path = Path(folder) / name
+            path.write_bytes(content)
+            given[role] = Upload(name, path, sha256(content).hexdigest())
+        call.given = given
         if not as_new_fleet:
-            return fleets.update(call, "")
+            return fleets.update(call, export.mapping)
         fleet = fleets.create(call)
     held.discard(call.database, export.fleet)
     return fleet

@@ -34,6 +34,8 @@ from supportable.serve.web.calls import Call, Handler, Route, address
 from supportable.serve.web.inputs import Input, check_inputs
 
 _UPLOAD_INPUTS = (EXPORT._replace(required=True), NAME._replace(help="Leave it empty to use the file name."), SHEET)
+_AGAIN = "Only if the message above asks for it."
+_FILES_AGAIN = {file.name: file._replace(label=f"{file.label}, again", help=_AGAIN) for file in (EXPORT, CLUSTERS)}
 _STATE = Input("state", "State")
 _USE = Input("use", "Use", choices={UPDATE: UPDATE, NEW_FLEET: NEW_FLEET}, required=True)
 _FORMATS = {"check": ("html", "json", "xlsx"), "forecast": ("html", "json", "ics"), "plan": ("html", "json", "xlsx"), "answers": ("csv",)}
@@ -61,11 +63,13 @@ def _mapping_page(call: Call) -> Response:
     if call.sent.get("form") == "mapping" and call.sent.get("state") != _fingerprint(fleet):
         # The fields are numbered, so values entered for another mapping would end up in the wrong ones.
         call.sent = {}
+    # A refused mapping may need words that were omitted from the stored files.
+    files = [_FILES_AGAIN[role] for role in fleet.files if call.refused]
     if choices := list_choices(fleet.mapping):
-        return show(call, "fleet_mapping_choice", fleet=fleet, choices=choices, state=_fingerprint(fleet))
+        return show(call, "fleet_mapping_choice", fleet=fleet, choices=choices, state=_fingerprint(fleet), files=files)
     text = MAPPING._replace(default=fleet.mapping)
     settings, preview = list_mapping_fields(fleet), preview_of(fleet)
-    return show(call, "fleet_mapping", fleet=fleet, settings=settings, preview=preview, state=_fingerprint(fleet), text=text)
+    return show(call, "fleet_mapping", fleet=fleet, settings=settings, preview=preview, state=_fingerprint(fleet), text=text, files=files)
 
 
 def _save_mapping(call: Call) -> Response:
@@ -81,6 +85,8 @@ def _save_mapping(call: Call) -> Response:
         entered = check_inputs(call.sent, inputs, strict=False)
         mapping = updated_mapping(fleet, entered)
         _check_form(mapping)
+    if call["export"] or call["clusters"]:
+        call.database.roll_back()  # Reading a file is slow, and must not keep other writers out.
     return go_to("fleets", fleets.update(call, mapping).id)
 
 
@@ -94,13 +100,17 @@ def _check_form(mapping: str) -> None:
 
 def _files_page(call: Call) -> Response:
     fleet = fleets.load(call)
-    fields = (EXPORT._replace(label="A newer export"), CLUSTERS)
+    fields = (
+        EXPORT._replace(label="A newer export"),
+        SHEET._replace(help="For a workbook. Leave it empty for the same sheet as before."),
+        CLUSTERS,
+    )
     return show(call, "fleet_files", fleet=fleet, held=fleets.held_export(call, fleet.id), fields=fields, sure=CONFIRM_DELETION)
 
 
 def _replace_files(call: Call) -> Response:
     try:
-        fleet = fleets.update(call, "")
+        fleet = update_offers.update_fleet(call, "")
     except SuspectExport:  # The export is held.
         return go_to("fleets", call.part("fleet"), "files")
     if call["clusters"]:  # The mapping must name the columns of a list of clusters.
@@ -119,7 +129,7 @@ def _load_held_export(call: Call) -> HeldExport:
 
 def _take_offer(call: Call) -> Response:
     export, as_new_fleet = _load_held_export(call), call["use"] == NEW_FLEET
-    if export.reason != HoldReason.OFFERED:
+    if export.reason not in (HoldReason.OFFERED, HoldReason.WHICH_SHEET):
         raise changed_meanwhile("held export")
     try:
         fleet = update_offers.take_offer(call, export, as_new_fleet=as_new_fleet)
@@ -214,11 +224,11 @@ ROUTES = (
     Route("GET /fleets", _list_page, all_owners=True),
     Route("POST /fleets", _create, _UPLOAD_INPUTS, body_max=EXPORT_MAX, show_again=_list_page, all_owners=True),
     Route(f"GET {_FLEET_PATH}/mapping", _mapping_page),
-    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, _STATE), show_again=_mapping_page),
+    Route(f"POST {_FLEET_PATH}/mapping", _save_mapping, (MAPPING, _STATE, EXPORT, CLUSTERS), body_max=EXPORT_MAX, show_again=_mapping_page),
     Route(f"GET {_FLEET_PATH}/files", _files_page),
-    Route(f"POST {_FLEET_PATH}/files", _replace_files, (EXPORT, CLUSTERS), body_max=EXPORT_MAX, show_again=_files_page),
+    Route(f"POST {_FLEET_PATH}/files", _replace_files, (EXPORT, SHEET, CLUSTERS), body_max=EXPORT_MAX, show_again=_files_page),
     Route(f"POST {_FLEET_PATH}/held", _decide_on_held_export, (HELD_DECISION._replace(required=True), _STATE), show_again=_files_page),
-    Route(f"POST {_FLEET_PATH}/offer", _take_offer, (_USE, _STATE), show_again=_files_page),
+    Route(f"POST {_FLEET_PATH}/offer", _take_offer, (_USE, _STATE, SHEET), show_again=_files_page),
     Route(f"POST {_FLEET_PATH}/delete", _delete, (CONFIRM_DELETION,), show_again=_files_page),
     *(Route(f"GET {_FLEET_PATH}{path}", page, (SAVE_FORMAT, UNTIL), show_again=page) for path, page in _REPORTS.items()),
 )

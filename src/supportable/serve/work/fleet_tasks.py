@@ -18,11 +18,12 @@ from supportable.errors import MappingError, SupportableError, UsageError
 from supportable.facts.item_names import item_key
 from supportable.fleet import judging
 from supportable.fleet.answered import PLANS_MAX
-from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.columns.shown_cells import ShowCell, hide_cell
 from supportable.fleet.inventory.doubts import with_doubts
+from supportable.fleet.inventory.formats.later_sheets import list_sheets_in_doubt
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells, list_naming_columns
 from supportable.fleet.inventory.formats.opening import Inventory, open_mapped
+from supportable.fleet.inventory.free_notes import list_missed_notes
 from supportable.fleet.inventory.mapping.load import read_first_choice, read_mapping
 from supportable.fleet.inventory.mapping.model import InventoryMapping
 from supportable.fleet.inventory.normalise import MappedFleet
@@ -32,6 +33,7 @@ from supportable.fleet.inventory.proposing import open_unmapped, refuse_untitled
 from supportable.fleet.inventory.rows.filled_cells import count_usable_values
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
 from supportable.fleet.inventory.secret_removal import remove_secrets
+from supportable.fleet.inventory.stored_notes import NO_MAPPING
 from supportable.fleet.rows.normal_form import KEY
 from supportable.fleet.workbooks.sheet_columns import list_machines
 from supportable.formatting.numbers import many
@@ -56,6 +58,14 @@ class ExportSize(NamedTuple):
     systems: int
     rows: int
     values: Mapping[str, int]
+
+
+class PreparedUpload(NamedTuple):
+    """An upload without its secrets: its digest, what `inspect_export` says of it, and its columns of notes that lost words."""
+
+    digest: str
+    inspection: dict[str, Any]
+    reduced_notes: list[str]
 
 
 class SimilarFleet(NamedTuple):
@@ -104,21 +114,36 @@ def check_mapping(mapping: str, files: Collection[str]) -> None:
         raise UsageError("`clusters` names a file that was not uploaded for this fleet", None, hint)
 
 
-def prepare_upload(upload: Path, sheet: str | None, mapping: str, *, is_export: bool) -> tuple[str, dict[str, Any]]:
-    """Remove the secrets from an uploaded file that its mapping does not read. Return its new digest, and its inspection."""
+def prepare_upload(upload: Path, sheet: str | None, mapping: str, pseudonym_key: str, *, is_export: bool) -> PreparedUpload:
+    """Remove the secrets from an uploaded file that its mapping does not read."""
     inspection = inspect_export(upload, sheet, will_use_proposal=is_export and not mapping)
     copy = Path(upload.name)
-    remove_secrets(copy, _read_usable_mapping(mapping))
+    reduced_notes = remove_secrets(copy, _read_usable_mapping(mapping) or NO_MAPPING._replace(sheet=sheet), pseudonym_key)
     if not filecmp.cmp(copy, upload, shallow=False):
         shutil.copyfile(copy, upload)
         # With cells emptied, another row may look like the header. The mapping must fit the file that is stored.
         inspection = inspect_export(upload, sheet)
-    return sha256(upload.read_bytes()).hexdigest(), inspection
+    inspection["previews"] = [preview for preview in inspection["previews"] if set(preview["key"]).isdisjoint(reduced_notes)]
+    return PreparedUpload(sha256(upload.read_bytes()).hexdigest(), inspection, reduced_notes)
+
+
+def find_missed_notes(reduced: Collection[str], old_mapping: str, new_mapping: str) -> list[str]:
+    """Return the columns of notes of which a new mapping needs more than the stored file has."""
+    return list_missed_notes(reduced, _read_usable_mapping(old_mapping) or NO_MAPPING, _read_usable_mapping(new_mapping) or NO_MAPPING)
+
+
+def find_sheets_in_doubt(fleet: StoredFleet, question: PolicyQuery, upload: Path) -> list[str]:
+    """Return the sheets of a newer export that the user must choose from."""
+    mapping = _read_usable_mapping(fleet.mapping)
+    if mapping is None:
+        return []
+    write_fleet_files(fleet, question, {})
+    return list_sheets_in_doubt(Path(fleet.export), upload, mapping)
 
 
 def _read_usable_mapping(text: str) -> InventoryMapping | None:
     try:
-        return read_mapping(text, MAPPING)
+        return read_first_choice(text)
     except MappingError:
         return None  # The text is empty, or `check_mapping` reports its mistakes.
 
@@ -211,8 +236,7 @@ def write_fleet_files(fleet: StoredFleet, question: PolicyQuery, uploads: Mappin
         check_mapping(fleet.mapping, dict(fleet.files))
         # Secret cells are shown as pseudonyms, made with a stored key. Loading it may write, which `measure_export` (the caller with
         # `uploads`) must not do while its request waits. It shows no names, so a random key will do.
-        shows_secrets = uploads is None and any(map(is_secret_column, read_mapping(fleet.mapping, MAPPING).columns_read()))
-        key = load_pseudonym_key(database) if shows_secrets else token_hex()
+        key = load_pseudonym_key(database) if uploads is None else token_hex()
     Path(MAPPING).write_text(fleet.mapping, encoding="utf-8")
     return judging.FleetQuestion(
         inventory=fleet.export,

@@ -182,11 +182,11 @@ def test_the_words_of_a_mapping_count_on_a_joined_sheet(tmp_path):
 
 def test_a_row_that_is_named_like_a_secret_and_not_understood_is_stored_without_its_cells(tmp_path):
     path = tmp_path / "a.csv"
-    path.write_text("Server,OS,Notes\nweb1,RHEL 9,shop\nvault-token,Madeup,or else Madeup\n")
+    path.write_text("Server,OS,Task\nweb1,RHEL 9,shop\nvault-token,Madeup,or else Madeup\n")
 
     remove_secrets(path, None)
 
-    assert path.read_text() == "Server,OS,Notes\nweb1,RHEL 9,shop\nvault-token,[secret],[secret]\n"
+    assert path.read_text() == "Server,OS,Task\nweb1,RHEL 9,shop\nvault-token,[secret],[secret]\n"
 
 
 @pytest.mark.parametrize(
@@ -195,10 +195,10 @@ def test_a_row_that_is_named_like_a_secret_and_not_understood_is_stored_without_
         "Server,Login,Application\ndb1,SSH key,PostgreSQL9.6+PostGIS\ndb2,SSH key,Docker",
         "Server,IP,OS\npassword,192.0.2.1,",
         "Server,OS\nSelf-service password,\nportal01,Quill",
-        "Server,OS,Notes\ndb1,RHEL 7,new root password\ndb2,RHEL 7,CHG-1234",
+        "Server,OS,Task\ndb1,RHEL 7,new root password\ndb2,RHEL 7,CHG-1234",
         "Server,OS\nweb1,RHEL 9\nSelf Service Password,CentOS7",
         "Server,OS,Version\nweb1,Debian,12\nSelf Service Password,RHEL,7",
-        "Server,Notes,OS\nweb1,,RHEL 9\nold1,needs a new license key:,CentOS7",
+        "Server,Task,OS\nweb1,,RHEL 9\nold1,needs a new license key:,CentOS7",
         "Server,Login,Notes,OS\nweb1,key,,RHEL 9\nold1,SSH key,ESXi6.5,RHEL 9",
         "Server,Software,OS\npw01,Quillbook,RHEL 9",
         "Server,Owner,OS\nSecret Server,ops@example.org,",

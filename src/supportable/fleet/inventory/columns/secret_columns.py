@@ -79,6 +79,11 @@ def make_pseudonym(secret: str, key: str) -> str:
     return f"hidden-{hmac.digest(key.encode(), secret.encode(), 'sha256').hex()[:12]}"
 
 
+def hide_name(name: str, mapping: InventoryMapping) -> str:
+    """Return the pseudonym of a name in an inventory, which is the same in every export."""
+    return make_pseudonym(name, mapping.pseudonym_key or _local_key())
+
+
 @cache
 def _local_key() -> str:
     """Return the key of this user's pseudonyms, which lasts as long as the cache."""
@@ -100,7 +105,7 @@ def gets_pseudonyms(header: str, mapping: InventoryMapping) -> bool:
 class SecretCells:
     """Puts pseudonyms into the columns of secrets. `originals` has the cell for each pseudonym.
 
-    `hidden_names` has, for other columns, a placeholder for each single name that may be a secret.
+    `hidden_names` has, for other columns, the pseudonym of each single name that may be a secret.
     """
 
     def __init__(self, mapping: InventoryMapping, hidden_names: Mapping[str, Mapping[str, str]]) -> None:
@@ -120,7 +125,7 @@ class SecretCells:
             return self._hidden_names[header].get(text, text)
         if text == header or re.match(NO_CLUSTER_PATTERN, text) or self._has_meaning(header, text):
             return text
-        pseudonym = make_pseudonym(text, self._mapping.pseudonym_key or _local_key())
+        pseudonym = hide_name(text, self._mapping)
         self.originals[pseudonym] = text
         return pseudonym
 

@@ -12,11 +12,13 @@ A plain word may be a password too. Only its row can tell that, so `formats/note
 import re
 import unicodedata
 from collections.abc import Callable
-from functools import lru_cache
+from functools import cache, lru_cache
 
 from supportable.evidence.names.applications import read_application
+from supportable.evidence.names.dated_names import locate_dated_names
 from supportable.evidence.names.release_names import locate_releases
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
+from supportable.fleet.inventory.mapping.known_exports import export_pattern
 from supportable.fleet.inventory.report import NOT_SHOWN, SHOWN_AT_MOST
 from supportable.redaction.text import redact_with_accounts
 
@@ -26,15 +28,16 @@ ACCOUNTS = "root|admin|administrator|sa|login|user"
 """The words that stand before a password as often as a label does."""
 
 _LETTERS = r"[^\W\d_]{1,24}"
-_DOTTED = r"\d{1,5}(?:[.,]\d{1,6})+(?:[-_.]?[a-zA-Z]{0,3}\d{0,4})"
+_DOTTED = r"\d{1,5}(?:[.,]\d{1,6})+(?:[-_.]?[a-zA-Z]{0,3}\d{0,4})(?:-[a-zA-Z]{0,3}\d{1,6}(?:\.\d{1,4})?)?"
 _ORDINARY_WORD = re.compile(
     rf"(?![a-z]+/)\.?{_LETTERS}(?:[-._/'’]{_LETTERS}){{0,3}}(?:\+\+|#)?"  # `Intranet`, `.NET`, `HP-UX`, `C++`, but not `ann/summer`
     r"|[a-z]{1,24}(?:-?\d\d?)(?:-[a-z]{1,24}){1,3}"  # `openjdk-17-jre`
-    rf"|(?:{_LETTERS}[-/]?)?{_DOTTED}"  # `9.0.85`, `nginx/1.24`
+    rf"|(?:{_LETTERS}[-/]?)?{_DOTTED}"  # `9.0.85`, `nginx/1.24`, `21.4R3-S5`
+    r"|(?:[bB]uild-?|KB)\d{1,8}"
     r"|\d\d?(?:\.\d{1,3}){1,2}(?:/\d\d?(?:\.\d{1,3}){1,2}){1,3}"  # `3.12/2.7`
     r"|\d{4}[-/]\d{4}|\d{1,4}[-./]\d\d?[-./]\d{1,4}"  # `2008/2012`, a date
     r"|(?![a-z]{2,}/)(?=.{1,7}$)[^\W_]{1,5}(?:[-/_][^\W_]{1,5})?"  # Too short for a password: `Log4j`, `19c`, `7-Zip`, `R/3`, `x86_64`
-    r"|[-–/&+?]*"
+    r"|[-–—•·*/&+?]*"
 )
 _BETWEEN_WORDS = re.compile(r"[\s()\[\]®™]+|[,;:.](?=\s|$)|[;|]|,(?=[^\W\d])|(?<=[^\W\d])\+(?=[^\W\d])")
 _BETWEEN_PIECES = re.compile(r"(?<=[;|\n])|(?<=,)(?= )")
@@ -43,6 +46,13 @@ _HUMPS_AT_MOST = 2
 """`phpMyAdmin` has two. Letters with more were drawn at random."""
 _ACCOUNT = re.compile(rf"(?<![\w-])(?:(?:{ACCOUNTS}|key)\b|(?i:{ACCOUNTS}|key) ?[/:,;])")
 """In lower case or before a sign, unlike the word in `Windows Admin Center`."""
+_NAME_WITH_VERSION = re.compile(r" ?(?:[A-Z][\w-]* )+v?\d\d?(?:\.\d{1,3}){1,3}[;|,\s]*")
+"""`Password Boss 5.5` is a program, and announces no password."""
+_MODEL = r"[A-Z]{0,4}-?\d{2,4}[A-Z]{0,3}(?:-\d{1,3}[A-Z]{0,2})?"
+_MODEL_BESIDE_NAME = re.compile(rf"(?P<name>\b[A-Z][A-Za-z]+ ){_MODEL}(?!\S)|(?<!\S){_MODEL}(?= [A-Z][a-z])")
+"""The numbers in `Cisco ASA5516` and `EX4300 Switch`. Alone, they may be passwords."""
+_DATED_RELEASE = re.compile(r".* .*|.*\d\.\d+|\D+\d")
+"""`Tomcat 10`, `php7.4` and `tomcat9`. Any number may be a version of such a program, but `Tomcat4711` is more likely a password."""
 
 
 def show_cell(text: str, cell: str = "") -> str:
@@ -70,7 +80,22 @@ def hide_cell(text: str) -> str:
 
 def list_releases(text: str) -> list[str]:
     """Return the names of the releases in a text, as they are written."""
-    return [text[start:end] for start, end in locate_releases(text)]
+    return [text[start:end] for start, end in locate_all_releases(text)]
+
+
+def locate_all_releases(text: str) -> list[tuple[int, int]]:
+    """Return the start and end of each release, whether a pack or the table of programs has its dates.
+
+    >>> locate_all_releases("PHP 7.4 on RHEL 9, tomcat4711, Tomcat9!x")
+    [(0, 7), (11, 17)]
+    """
+    spans = list(locate_releases(text))
+    for start, end in locate_dated_names(text):
+        ends_word = text[end : end + 1] in " \n,;.)"
+        is_new = all(end <= other_start or other_end <= start for other_start, other_end in spans)
+        if ends_word and is_new and _DATED_RELEASE.fullmatch(text, start, end):
+            spans.append((start, end))
+    return sorted(spans)
 
 
 @lru_cache(maxsize=4096)
@@ -88,14 +113,25 @@ def _join_harmless_words(cell: str) -> str:
 
 @lru_cache(maxsize=4096)
 def _speaks_of_secret(text: str) -> bool:
+    if _NAME_WITH_VERSION.fullmatch(text):
+        return False
+    text = _match_known_programs().sub("", text)
     # `Community` is an edition here, and no password of SNMP.
     words = [word for word in _split_words(text) if word.lower() != "community"]
     return bool(_ACCOUNT.search(text)) or any(map(is_secret_column, [*words, " ".join(words)]))
 
 
+@cache
+def _match_known_programs() -> re.Pattern[str]:
+    return re.compile(rf"(?i)\b{export_pattern('harmless', 'programs')}\b")
+
+
 def _split_words(text: str) -> list[str]:
-    return list(filter(None, _BETWEEN_WORDS.split(unicodedata.normalize("NFC", text))))
+    without_models = _MODEL_BESIDE_NAME.sub(r"\g<name>", unicodedata.normalize("NFC", text))
+    return list(filter(None, _BETWEEN_WORDS.split(without_models)))
 
 
 def _is_ordinary(word: str) -> bool:
+    if _match_known_programs().fullmatch(word):
+        return True
     return _ORDINARY_WORD.fullmatch(word) is not None and len(_HUMP.findall(word)) <= _HUMPS_AT_MOST

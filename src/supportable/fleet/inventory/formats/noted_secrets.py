@@ -4,6 +4,7 @@ Nothing here changes what a cell says about a system. `ShownCells` keeps such ce
 a stored upload. A text that also stands in an ordinary place is no secret, like the cluster in `vault-token,c1` beside `web1,c1`.
 
 The mapping is the user's file that says what each column means. A row is *understood* if it reads a fact from it, other than a name.
+It *describes a machine* if it is understood, or names a system that has no rules here, such as `FortiOS 7.0` or `Junos`.
 """
 
 import re
@@ -12,23 +13,25 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property, partial
 from typing import Any
 
+from supportable.answer.programs.main_program import is_appliance
 from supportable.evidence.names.applications import split_list
 from supportable.evidence.names.newer import newer_releases_in
 from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import fold_name
 from supportable.facts.programs import Program
 from supportable.fleet.inventory.cells import count_texts, list_texts, map_texts, text_column
+from supportable.fleet.inventory.columns.secret_columns import PSEUDONYM, hide_name
 from supportable.fleet.inventory.columns.shown_cells import ACCOUNTS, hide_cell, list_releases, show_cell
 from supportable.fleet.inventory.formats import secret_labels
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.source import RowSource
-from supportable.fleet.inventory.formats.unexplained_names import UnexplainedNames
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.column_names import is_untitled, resolve_column
 from supportable.fleet.inventory.mapping.installed_software import has_dates
-from supportable.fleet.inventory.mapping.known_exports import uncovered_system
+from supportable.fleet.inventory.mapping.known_exports import export_pattern, uncovered_system
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, Column, InventoryMapping
-from supportable.fleet.inventory.report import InventoryTally, is_shown
+from supportable.fleet.inventory.report import NOT_SHOWN, InventoryTally, is_shown
+from supportable.fleet.inventory.row_kinds import rows_without_text
 from supportable.fleet.rows.normal_form import INVENTORY
 from supportable.redaction.text import SECRET, redact_with_accounts
 
@@ -36,8 +39,6 @@ _ACCOUNT_NAME = rf"(^|\s)({ACCOUNTS}):?$"
 """`root`, `iDRAC login`"""
 _ADDRESS_OR_BUILD = re.compile(r"\d+(\.\d+){3}|[\w.-]+@[\w.-]+\.[a-z]+|\d+\.\d\.\d{4,5}")
 """`192.0.2.1`, `ops@example.org`, `6.3.9600`"""
-_NAME_AND_VERSION = re.compile(r".*\S (v?\d\d?(\.\d+)*|\(\d\d-bit\))( .+)?")
-"""`Acme OS 3` and `Photon OS (64-bit)` are no passwords, even if nothing else in their rows is known."""
 
 
 class ShownCells:
@@ -45,39 +46,33 @@ class ShownCells:
 
     def __init__(self, inventory: Inventory, mapping: InventoryMapping) -> None:
         noted: Counter[tuple[str, str]] = Counter()
-        in_unknown_rows: set[str] = set()
-        in_understood_rows: set[str] = set()
-        names = UnexplainedNames(mapping, list_naming_columns(mapping))
+        doubted: set[str] = set()
+        trusted: set[str] = set()
         for table in _read_tables(inventory, _list_columns_to_read(inventory, mapping)):
             is_understood = find_understood_rows(table, mapping)
-            noted.update(count_noted_secrets(table, mapping, is_understood))
-            # Without a column of facts, or with facts from elsewhere, a row that is not understood is nothing unusual.
-            if list_fact_columns(table, mapping) and not mapping.lists and OS_RELEASE not in mapping.everywhere:
-                names.take(table, is_understood)
+            is_machine = find_machine_rows(table, mapping, is_understood)
+            noted.update(count_noted_secrets(table, mapping, is_understood, may_be_note=_find_unexplained_rows(table, mapping, is_machine)))
+            has_two_cells = sum(~_match_rows(text_column(cells).fill_null(""), "^$") for cells in table.columns) <= 2
             for column in list_fact_columns(table, mapping):
-                texts = text_column(list_texts(column, table))
-                in_unknown_rows.update(texts.filter(~is_understood).unique().to_pylist())
+                texts = text_column(list_texts(column, table)).fill_null("")
+                is_doubted = _select_rows(texts, _may_be_password, ~is_machine)
+                # `Zugangscode,Summer` is like a note. With an owner beside them, `gw1,Zentyal` is a machine.
+                is_doubted |= _select_rows(texts, lambda text: " " not in text, ~is_machine & has_two_cells)
+                doubted.update(texts.filter(is_doubted).unique().to_pylist())
                 if not column.ignore_others:  # Notes may differ in every row.
-                    in_understood_rows.update(texts.filter(is_understood).unique().to_pylist())
+                    trusted.update(texts.filter(~is_doubted).unique().to_pylist())
         self._noted = select_secrets(noted, _read_tables(inventory, [name for name, _ in noted]))
-        self._cells = list(filter(None, in_unknown_rows | in_understood_rows))
-        self._only_in_unknown_rows = {fold_name(text) for text in in_unknown_rows - in_understood_rows if text}
-        self.hidden_names = number_secret_names(noted, self._noted, mapping)
-        """By column, the placeholder for each name that may be a secret."""
-        mapping_words = _list_own_words(mapping)
-        show_machine = partial(self.show_name, mapping.machine or "")
-        # The server stores a noted secret as its placeholder.
-        unexplained = names.list_placeholders(lambda text: text.startswith(SECRET) or _is_harmless(text, mapping_words), show_machine)
-        for name, placeholders in unexplained.items():
-            self.hidden_names[name] = placeholders | self.hidden_names.get(name, {})
+        self._cells = list(filter(None, doubted | trusted))
+        self._unexplained = {fold_name(text) for text in doubted - trusted if not names_system(text)}
+        self.hidden_names = make_pseudonyms(noted, self._noted, mapping)
+        """By column, the pseudonym of each name that may be a secret."""
 
     def show(self, text: str, cell: str = "") -> str:
         """Return what `show_cell` does, unless the place of the cell speaks against showing it."""
         folded = fold_name(cell or text)
-        is_unexplained = folded in self._only_in_unknown_rows and not _NAME_AND_VERSION.fullmatch(folded)
         # A cell may have been joined with that of its version.
         is_noted = not self._noted.isdisjoint([folded, *folded.split()])
-        if is_unexplained or is_noted:
+        if folded in self._unexplained or is_noted:
             return hide_cell(text)
         return show_cell(text, cell)
 
@@ -92,7 +87,7 @@ class ShownCells:
 
     def show_name(self, column: str, text: str) -> str:
         """Return a cell of a column of names, such as clusters or owners, or else its placeholder."""
-        return redact_with_accounts(self.hidden_names.get(column, {}).get(text, text))
+        return NOT_SHOWN if text in self.hidden_names.get(column, ()) else redact_with_accounts(text)
 
 
 def find_understood_rows(table: Any, mapping: InventoryMapping) -> Any:
@@ -105,14 +100,36 @@ def find_understood_rows(table: Any, mapping: InventoryMapping) -> Any:
     return is_understood
 
 
+def find_machine_rows(table: Any, mapping: InventoryMapping, is_understood: Any) -> Any:
+    """Return a mask of the rows that describe a machine."""
+    is_machine = is_understood.copy()
+    for column in list_fact_columns(table, mapping):
+        if column.main_field == OS_RELEASE:
+            is_machine |= _select_rows(text_column(list_texts(column, table)).fill_null(""), names_system, ~is_machine)
+    return is_machine
+
+
+def _find_unexplained_rows(table: Any, mapping: InventoryMapping, is_machine: Any) -> Any:
+    """Return a mask of the rows that may be a note under any name, like `ilo-07,wombat77,` under `Server,Cluster,OS`."""
+    # Without a column of facts, or with facts from elsewhere, a row that describes no machine is nothing unusual.
+    needs_facts = bool(list_fact_columns(table, mapping)) and not mapping.lists and OS_RELEASE not in mapping.everywhere
+    is_unexplained = ~is_machine & needs_facts
+    # A total must keep its cells to be told from a machine. And if a row has no text but its key, that is its name.
+    is_unexplained[rows_without_text(table.select([name for name in table.schema.names if name != mapping.key[-1]]), [])] = False
+    return is_unexplained
+
+
 def has_label(table: Any) -> bool:
     """Whether any cell may be the label of a secret, or the name of an account."""
     columns = [text_column(column).fill_null("") for column in table.columns]
     return any(_find_labels(texts).any() or _match_rows(texts, _ACCOUNT_NAME).any() for texts in columns)
 
 
-def count_noted_secrets(table: Any, mapping: InventoryMapping, is_understood: Any) -> Counter[tuple[str, str]]:
-    """Count, by column and text, the cells that follow a label, or are in a row that has a label for its name and is not understood."""
+def count_noted_secrets(table: Any, mapping: InventoryMapping, is_understood: Any, *, may_be_note: Any = False) -> Counter[tuple[str, str]]:
+    """Count, by column and text, the cells that follow a label, or are in a row that has a label for its name and is not understood.
+
+    A cluster or owner also counts if it has the shape of a password, in such a row or in those of the mask `may_be_note`.
+    """
     columns = {name: text_column(table.column(name)).fill_null("") for name in table.schema.names}
     filled = {name: ~_match_rows(texts, "^$") for name, texts in columns.items()}
     labels = {name: _find_labels(texts) for name, texts in columns.items()}
@@ -120,6 +137,7 @@ def count_noted_secrets(table: Any, mapping: InventoryMapping, is_understood: An
     is_named_like_secret = labels[name_column] | _match_rows(columns[name_column], _ACCOUNT_NAME)
     has_label_and_no_name = ~filled[name_column] & numpy.logical_or.reduce(list(labels.values()))
     is_note = ~is_understood & (is_named_like_secret | has_label_and_no_name)
+    is_machine = find_machine_rows(table, mapping, is_understood)
     is_only_cell = sum(filled.values()) == 1
     name_columns = list_naming_columns(mapping)
 
@@ -132,7 +150,11 @@ def count_noted_secrets(table: Any, mapping: InventoryMapping, is_understood: An
             is_noted = after_certain_label & ~numpy.logical_or.reduce([nowhere, *releases])
             is_noted |= _select_rows(texts, secret_labels.has_password_mark, after_label)
         elif name in name_columns:
-            is_noted = after_certain_label | is_note | _select_rows(texts, _has_mark_and_digit, after_label | ~is_understood)
+            is_noted = after_certain_label | (is_note & ~is_machine)
+            is_noted |= _select_rows(texts, secret_labels.has_mark_and_digit, after_label | ~is_understood)
+            for row in numpy.flatnonzero(_select_rows(texts, secret_labels.has_password_shape, is_note | may_be_note)):
+                # `galera12` is no password beside the machine `galera12-a`.
+                is_noted[row] |= texts[row].as_py().lower() not in columns[name_column][row].as_py().lower()
         else:
             is_noted = after_certain_label | is_note | _select_rows(texts, _is_secret_and_no_release, after_label)
         # Outside the table, a secret may also stand below its label.
@@ -165,16 +187,15 @@ def select_secrets(suspects: Counter[tuple[str, str]], tables: Iterable[Any]) ->
     return {text for text, rows in unexplained.items() if rows >= 0}
 
 
-def number_secret_names(noted: Iterable[tuple[str, str]], secrets: set[str], mapping: InventoryMapping) -> dict[str, dict[str, str]]:
-    """Return by column a placeholder for each secret among its names. Different names get different ones, or their systems would merge."""
+def make_pseudonyms(noted: Iterable[tuple[str, str]], secrets: set[str], mapping: InventoryMapping) -> dict[str, dict[str, str]]:
+    """Return by column the pseudonym of each secret among its names."""
     name_columns = list_naming_columns(mapping)
-    placeholders: dict[str, dict[str, str]] = {}
-    numbers: dict[str, int] = {}
+    pseudonyms: dict[str, dict[str, str]] = {}
     for name, text in noted:
         if name in name_columns and fold_name(text) in secrets:
-            number = numbers.setdefault(text, len(numbers) + 1)
-            placeholders.setdefault(name, {})[text] = SECRET if number == 1 else f"{SECRET} {number}"
-    return placeholders
+            is_cluster = name in mapping.key[-1:] and name != mapping.machine  # Letter case does not split a cluster.
+            pseudonyms.setdefault(name, {})[text] = hide_name(text.lower() if is_cluster else text, mapping)
+    return pseudonyms
 
 
 def list_naming_columns(mapping: InventoryMapping) -> list[str]:
@@ -239,13 +260,20 @@ def _is_secret_and_no_release(text: str) -> bool:
     return secret_labels.looks_like_secret(text) and not list_releases(text)
 
 
-def _has_mark_and_digit(text: str) -> bool:
-    """Whether a name is like `Zebra#4471`, and not like `R&D`."""
-    return secret_labels.has_password_mark(text) and any(map(str.isdigit, text))
+def _may_be_password(text: str) -> bool:
+    """Whether a cell is unlike the name of a product, which has a capital or a version: `summerly`, `tiger lily`, `Wombat77`."""
+    return secret_labels.has_password_shape(text) or (text.islower() and not re.search(r" v?\d", text))
+
+
+def names_system(text: str) -> bool:
+    """Whether a text is an appliance's release, or ordinary words with a well-known system among them."""
+    has_known_word = re.search(rf"(?i)(?<!\S){export_pattern('harmless', 'systems')}(?![^\s-])", text) is not None
+    return (has_known_word and show_cell(text) == text) or is_appliance(text)
 
 
 def _is_harmless(text: str, mapping_words: set[str]) -> bool:
-    return fold_name(text) in mapping_words or bool(re.match(NO_CLUSTER_PATTERN, text) or _ADDRESS_OR_BUILD.fullmatch(text))
+    is_hidden = text.startswith(SECRET) or PSEUDONYM.fullmatch(text)  # The server stores a noted secret so.
+    return fold_name(text) in mapping_words or bool(is_hidden or re.match(NO_CLUSTER_PATTERN, text) or _ADDRESS_OR_BUILD.fullmatch(text))
 
 
 def _list_own_words(mapping: InventoryMapping) -> set[str]:

@@ -9,6 +9,7 @@ from functools import lru_cache
 from itertools import accumulate
 
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
+from supportable.fleet.inventory.mapping.known_exports import export_pattern
 from supportable.redaction.settings import NAME_WORDS, PASSWORD
 
 _SECRET_WORDS = (
@@ -34,6 +35,14 @@ _EVERYDAY_VALUE = re.compile(r"\d+([./:]\d+)+|\d{4}-\d\d-\d\d|[\w.-]+@[\w.-]+\.[
 _SHORTEST_WITH_DIGIT = 6
 _SHORTEST_WITHOUT_DIGIT = 16
 """Shorter cells are mostly codes such as `DC1`, and words such as `Appliance`."""
+_PASSWORD_SHAPE = re.compile(
+    r"\d{6,}"
+    r"|\S*[a-z]{4}[-_.]?[1-9]\d+|[A-Za-z]+[a-z]{4}[1-9]"  # `Blue-Falcon-92`, `hunter2`. Clusters count from `01` or `-1`.
+    r"|(?=.*[a-z])(?=.{4})[A-Za-z]+(\d+[A-Za-z]+)+\d*"  # `kj4h`
+    r"|[b-df-hj-np-tv-xz]{8,}|([A-Z]*[a-z]{1,2}[A-Z]){3}[A-Za-z]*"  # Letters that were drawn at random.
+    r"|[a-z]{4,}([ -][a-z]{4,}){2,}"  # `tiger lily moon`
+    r"|\S*[!$%*=]\S*"
+)
 
 
 def has_secret_word(text: str) -> bool:
@@ -93,6 +102,21 @@ def is_certain_label(text: str) -> bool:
 def has_password_mark(text: str) -> bool:
     """Whether a cell is one word with a sign that no name has, as in `Summer!`."""
     return " " not in text and _PASSWORD_MARK.search(text) is not None and not _EVERYDAY_VALUE.fullmatch(text)
+
+
+def has_mark_and_digit(text: str) -> bool:
+    """Whether a name is like `Zebra#4471`, and not like `R&D`."""
+    return has_password_mark(text) and any(map(str.isdigit, text))
+
+
+def has_password_shape(name: str) -> bool:
+    """Whether the name of a cluster or an owner is made more like a password.
+
+    >>> [has_password_shape(name) for name in ("wombat77", "tiger lily moon", "billing", "FW-HA-Pair", "sqlcl01", "pgcluster12")]
+    [True, True, False, False, False, False]
+    """
+    is_group = re.search(export_pattern("harmless", "groups"), name, re.IGNORECASE)
+    return has_mark_and_digit(name) or (not is_group and _PASSWORD_SHAPE.fullmatch(name) is not None)
 
 
 def looks_like_secret(text: str) -> bool:

@@ -415,6 +415,16 @@ class InventoryMapping(NamedTuple):
                 places.setdefault(name, complete.place)
         return places
 
+    def list_needed_columns(self) -> set[str]:
+        """Return all columns that it reads, also inside lists, on a second sheet and in a list of clusters."""
+        needed = {*self.columns_read(), *(column.name for column in self.all_columns)}
+        if self.members:
+            needed.update((self.members.node, self.members.cluster))
+        if self.join:
+            needed |= {name.removeprefix(f"{self.join.sheet}.") for name in needed}
+            needed.update((self.join.column, self.join.matches))
+        return needed
+
     def fields_of(self, listing: str | None) -> tuple[str, ...]:
         """Return the deployment's or a listing's fields that the mapping can set, in catalogue order."""
         settable = (field for column in self.all_columns for field in column.settable)

@@ -10,6 +10,7 @@ from typing import Any
 
 from supportable.errors import MappingError
 from supportable.fleet.inventory.columns.key_columns import SampleRow, describe_clusters, names_cluster
+from supportable.fleet.inventory.columns.secret_columns import PSEUDONYM
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
 from supportable.fleet.inventory.formats.secret_labels import has_password_mark
@@ -65,6 +66,6 @@ def _preview(key: Sequence[str], machine: str | None, rows: Sequence[SampleRow])
     clusters = []
     for name, members in list(groups.items())[:_CLUSTERS_SHOWN]:
         machines = [member[:_LETTERS] for member in members[:_MACHINES_SHOWN] if member]
-        shown_name = NOT_SHOWN if has_password_mark(name) else redact(name)[:_LETTERS]
+        shown_name = NOT_SHOWN if has_password_mark(name) or PSEUDONYM.search(name) else redact(name)[:_LETTERS]
         clusters.append({"name": shown_name, "rows": len(members), "machines": machines})
     return {"key": list(key), "summary": summary, "clusters": clusters}
