@@ -141,8 +141,10 @@ def test_each_change_is_recorded_with_its_cause_in_the_same_transaction(database
         ("fixed", "better", "facts", "Resolved: It is old.", True),
         ("comes", "new", "facts", "Headline", True),
         ("leaves", "gone", "facts", "Headline", False),
+        ("same", "changed", "facts", "The owner changed from Ann to Bö.", True),
     ]
-    assert [run.kinds for run in changes.list_runs(database, every._replace(owners=("Bö",)), limit=9)] == [{"worse": 1}, {"better": 1}]
+    runs = changes.list_runs(database, every._replace(owners=("Bö",)), limit=9)
+    assert [run.kinds for run in runs] == [{"worse": 1}, {"better": 1, "changed": 1}]
     database.write("DELETE FROM fleets")
     tables = ("sources", "answers", "answer_terms", "answer_owners", "systems", "changes")
     assert [name for name in tables if database.row(f"SELECT 1 FROM {name}")] == []

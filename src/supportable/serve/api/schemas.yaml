@@ -402,7 +402,7 @@ Risk:
     until: *day
     at: *moment
     systems: {type: integer, description: How many of these systems have the problem now.}
-    ended: {type: boolean, description: Whether the date has passed.}
+    ended: {type: boolean, description: "Whether the date has passed, or its one system has another owner."}
 Mapping:
   type: object
   description: How the columns of an export become facts. It is sent and returned as YAML text; an upload without one gets a proposal.
