@@ -4,7 +4,7 @@ pack: "almalinux-lifecycle"
 issuer: almalinux
 subject: "Life cycle of AlmaLinux, based on endoflife.date community data"
 life_cycle: true
-revision: "2026-12-28"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

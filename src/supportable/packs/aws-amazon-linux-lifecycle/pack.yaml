@@ -4,7 +4,7 @@ pack: "aws-amazon-linux-lifecycle"
 issuer: aws
 subject: "Life cycle of Amazon Linux, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-04"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

@@ -3,7 +3,7 @@ pack: broadcom-vsphere-lifecycle
 issuer: broadcom
 subject: Life cycle of VMware vSphere (ESXi), based on endoflife.date community data
 life_cycle: true
-revision: "2027-01-02"
+revision: "2027-01-05"
 
 tiers:
   - id: general-support

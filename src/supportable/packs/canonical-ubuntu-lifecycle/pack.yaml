@@ -4,7 +4,7 @@ pack: "canonical-ubuntu-lifecycle"
 issuer: canonical
 subject: "Life cycle of Ubuntu, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-03"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

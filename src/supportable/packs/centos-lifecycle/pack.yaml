@@ -4,7 +4,7 @@ pack: "centos-lifecycle"
 issuer: centos
 subject: "Life cycle of CentOS Linux, CentOS Stream, based on endoflife.date community data"
 life_cycle: true
-revision: "2026-12-28"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

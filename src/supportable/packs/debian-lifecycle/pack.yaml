@@ -4,7 +4,7 @@ pack: "debian-lifecycle"
 issuer: debian
 subject: "Life cycle of Debian, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-02"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

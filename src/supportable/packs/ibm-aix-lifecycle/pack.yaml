@@ -4,7 +4,7 @@ pack: "ibm-aix-lifecycle"
 issuer: ibm
 subject: "Life cycle of AIX, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-03"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

@@ -4,7 +4,7 @@ pack: "ibm-db2-lifecycle"
 issuer: ibm
 subject: "Life cycle of Db2, based on endoflife.date community data"
 life_cycle: true
-revision: "2026-12-28"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

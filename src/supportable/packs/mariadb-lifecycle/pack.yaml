@@ -4,7 +4,7 @@ pack: "mariadb-lifecycle"
 issuer: mariadb
 subject: "Life cycle of MariaDB, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-03"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

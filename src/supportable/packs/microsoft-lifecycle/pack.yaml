@@ -2,7 +2,7 @@ pack: microsoft-lifecycle
 issuer: microsoft
 subject: The life cycle of Microsoft Exchange Server and of the Windows releases that it runs on
 life_cycle: true
-revision: "2027-01-02"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

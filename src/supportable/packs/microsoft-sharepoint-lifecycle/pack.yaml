@@ -4,7 +4,7 @@ pack: "microsoft-sharepoint-lifecycle"
 issuer: microsoft
 subject: "Life cycle of SharePoint, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-05"
+revision: "2027-01-05.1"
 
 tiers:
   - id: within-life-cycle

@@ -4,7 +4,7 @@ pack: "microsoft-sql-server-lifecycle"
 issuer: microsoft
 subject: "Life cycle of Microsoft SQL Server, based on endoflife.date community data"
 life_cycle: true
-revision: "2026-12-28"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

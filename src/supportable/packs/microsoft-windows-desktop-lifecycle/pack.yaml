@@ -4,7 +4,7 @@ pack: "microsoft-windows-desktop-lifecycle"
 issuer: microsoft
 subject: "Life cycle of Windows XP to 8.1, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-04"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

@@ -3,7 +3,7 @@ pack: nutanix-aos-lifecycle
 issuer: nutanix
 subject: Life cycle of Nutanix AOS, based on endoflife.date community data
 life_cycle: true
-revision: "2026-12-28"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

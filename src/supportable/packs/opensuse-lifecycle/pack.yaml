@@ -4,7 +4,7 @@ pack: "opensuse-lifecycle"
 issuer: opensuse
 subject: "Life cycle of openSUSE, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-03"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

@@ -4,7 +4,7 @@ pack: "oracle-lifecycle"
 issuer: oracle
 subject: "Life cycle of Oracle Linux, Oracle Database, MySQL, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-05"
+revision: "2027-01-05.1"
 
 tiers:
   - id: within-life-cycle

@@ -4,7 +4,7 @@ pack: "oracle-solaris-lifecycle"
 issuer: oracle
 subject: "Life cycle of Oracle Solaris, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-04"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

@@ -4,7 +4,7 @@ pack: "postgresql-lifecycle"
 issuer: postgresql
 subject: "Life cycle of PostgreSQL, based on endoflife.date community data"
 life_cycle: true
-revision: "2026-12-31"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

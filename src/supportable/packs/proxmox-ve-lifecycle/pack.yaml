@@ -2,7 +2,7 @@ pack: proxmox-ve-lifecycle
 issuer: proxmox
 subject: Life cycle of Proxmox VE
 life_cycle: true
-revision: "2026-12-28"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

@@ -3,7 +3,7 @@ pack: red-hat-openshift-lifecycle
 issuer: red-hat
 subject: Life cycle of Red Hat OpenShift, based on endoflife.date community data
 life_cycle: true
-revision: "2027-01-02"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

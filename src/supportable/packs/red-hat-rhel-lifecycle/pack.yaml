@@ -4,7 +4,7 @@ pack: "red-hat-rhel-lifecycle"
 issuer: red-hat
 subject: "Life cycle of Red Hat Enterprise Linux, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-02.1"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

@@ -4,7 +4,7 @@ pack: "suse-sle-lifecycle"
 issuer: suse
 subject: "Life cycle of SUSE Linux Enterprise Server, based on endoflife.date community data"
 life_cycle: true
-revision: "2027-01-02"
+revision: "2027-01-05"
 
 tiers:
   - id: within-life-cycle

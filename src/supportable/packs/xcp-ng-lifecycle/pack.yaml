@@ -2,7 +2,7 @@ pack: xcp-ng-lifecycle
 issuer: xcp-ng
 subject: Life cycle of XCP-ng
 life_cycle: true
-revision: "2027-01-05"
+revision: "2027-01-05.1"
 
 tiers:
   - id: within-life-cycle
