@@ -77,6 +77,11 @@ def describe_stale_dates(dates_as_of: str) -> str:
     return f"end dates over six months old, last updated {day_in_words(dates_as_of)}"
 
 
+def describe_open_end(release: str, dates_as_of: str) -> str:
+    """Say why a release without an announced end may have ended."""
+    return f"On {day_in_words(dates_as_of)}, no end was announced for {release}, but its forerunners ended when later releases came."
+
+
 def age_warnings(as_of: str, renewable_as_of: str | None = None) -> list[str]:
     """Return a warning if the life cycles that the user can renew are too old for the day `as_of`. The default is all installed ones."""
     day = installed_life_cycles_date() if renewable_as_of is None else renewable_as_of

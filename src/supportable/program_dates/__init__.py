@@ -8,6 +8,7 @@
 | `labels` | finds the releases that are not only numbers, and code names |
 | `own_dates` | lays the dates in a user's packs over ours |
 | `support` | says whose date counts on an operating system, and whether it has passed |
+| `cadence` | finds the day from which a release without an announced end may have ended |
 | `renewing` | reads and writes the cycles, which come from endoflife.date |
 | `loading` | reads the files in `data/`, or their cached form |
 """

@@ -41,6 +41,8 @@ def _read_product(product: str, entry: dict[str, Any]) -> ProgramProduct:
     for key, value in entry.items():
         if isinstance(ProgramProduct._field_defaults.get(key), bool):
             parts[key] = value == "true"
+        elif isinstance(value, dict):
+            parts[key] = tuple(value.items())
         else:
             parts[key] = tuple(value) if isinstance(value, list) else value
     return ProgramProduct(product, **parts)

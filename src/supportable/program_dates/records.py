@@ -17,6 +17,9 @@ ENDS_WITH_OS = "system"
 UNPROMISED = "unknown"
 """The end of a package that a distribution ships without saying for how long, as in Ubuntu's "universe"."""
 
+FRESH_DAYS = 90
+"""For so many days, imported dates are taken at their word, and a build shows that its release is still maintained."""
+
 OWN_VENDOR = "the application's vendor"
 """The vendor of a user's product. The files do not name it."""
 
@@ -44,6 +47,10 @@ class Cycle(NamedTuple):
     code_names: tuple[str, ...] = ()
     own_file: OwnFile | None = None
     """Its source, in place of that of its life cycle."""
+    doubted_from: str | None = None
+    """The first day on which it may have ended, although no end is announced (`cadence.py`)."""
+    late_build: str | None = None
+    """The day of its last build, if it is the product's newest release and that build came after its listed end."""
 
     @property
     def labels(self) -> tuple[str, ...]:
@@ -82,6 +89,8 @@ class ProgramProduct(NamedTuple):
     is_system_tool: bool = False
     is_appliance: bool = False
     has_rules: bool = False
+    updated_in_place: str | None = None
+    included_in: tuple[tuple[str, str], ...] = ()
     is_own: bool = False
     """Whether only a user's pack has it. Less is known of it, so only its listed releases match, and an ordinary word needs the vendor."""
 
@@ -136,6 +145,11 @@ class ProgramMatch(NamedTuple):
     def numbers(self) -> Numbers:
         """The version, as it is compared with cycles."""
         return self.product.read_numbers(self.version)
+
+    @property
+    def is_updated_in_place(self) -> bool:
+        """Whether a later release of its series replaces it, so that a machine has only one: .NET Framework 4.5, but not 3.5."""
+        return self.version.partition(".")[0] == self.product.updated_in_place
 
     @property
     def name(self) -> str:

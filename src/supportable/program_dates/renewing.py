@@ -1,7 +1,8 @@
 """Turns the releases of endoflife.date into cycles, and reads and writes `data/cycles.yaml`.
 
 >>> product = ProgramProduct("tomcat", "Apache Tomcat", "Apache")
->>> [cycle[:2] for cycle in read_cycles(product, [{"releaseCycle": "11.0", "eol": False}, {"releaseCycle": "8.5", "eol": "2024-03-31"}])]
+>>> releases = [{"releaseCycle": "11.0", "eol": False}, {"releaseCycle": "8.5", "eol": "2024-03-31"}]
+>>> [cycle[:2] for cycle in read_cycles(product, releases, as_of="2027-01-02")]
 [('11.0', ''), ('8.5', '2024-03-31')]
 """
 
@@ -11,6 +12,7 @@ from collections.abc import Iterable, Mapping
 import yaml
 
 from supportable.facts.dates import is_date
+from supportable.program_dates.cadence import SourceRow, add_doubts
 from supportable.program_dates.records import ENDED_WITHOUT_DATE, Cycle, ProductCycles, ProgramProduct, is_catch_all
 
 LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
@@ -19,24 +21,25 @@ LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 _HEAD = """\
 # The release cycles of the programs in products.yaml. This file is generated; `supportable policy update --dates` renews the dates.
 # Each cycle has its last day, or `open` or `ended` where the source gives none; then any last day of paid support, and `lts`.
+# `doubted-from` and `late-build` are explained in cadence.py and records.py.
 """
 _CYCLE_NAME = re.compile(r"([0-9]{1,9}(?:\.[0-9]{1,9})*)(?:-sp[0-9])?")
 _WRITTEN_ENDS = {"": "open", ENDED_WITHOUT_DATE: "ended"}
 _READ_ENDS = {cycle_text: end for end, cycle_text in _WRITTEN_ENDS.items()}
-_LONG_TERM = "lts"
+_LONG_TERM, _DOUBTED_FROM, _LATE_BUILD = "lts", "doubted-from", "late-build"
 
 
-def read_cycles(product: ProgramProduct, releases: Iterable[Mapping[str, object]]) -> tuple[Cycle, ...]:
+def read_cycles(product: ProgramProduct, releases: Iterable[SourceRow], as_of: str) -> tuple[Cycle, ...]:
     """Return the cycles in the `releases` of a product's file, without variants such as `2011-for-mac`, and without catch-all rows."""
-    cycles: dict[str, Cycle] = {}
+    rows: dict[Cycle, SourceRow] = {}
     for release in releases:
         name = _CYCLE_NAME.fullmatch(str(release.get("releaseCycle")))
-        if name is None or not product.is_plausible(name[1]):
+        if name is None or not product.is_plausible(name[1]) or any(cycle.name == name[1] for cycle in rows):
             continue
         end, extended = _read_end(release.get("eol")), _read_end(release.get("eoes"))
         is_long_term = bool(_read_end(release.get("lts")))
-        cycles.setdefault(name[1], Cycle(name[1], end, extended if end and extended > end else "", is_long_term))
-    return tuple(cycle for cycle in cycles.values() if not is_catch_all(cycle, cycles.values()))
+        rows[Cycle(name[1], end, extended if end and extended > end else "", is_long_term)] = release
+    return add_doubts({cycle: row for cycle, row in rows.items() if not is_catch_all(cycle, rows)}, as_of)
 
 
 def _read_end(value: object) -> str:
@@ -68,6 +71,8 @@ def write_life_cycles(life_cycles: Mapping[str, ProductCycles]) -> str:
 
 def _write_cycle(cycle: Cycle) -> str:
     parts = [_WRITTEN_ENDS.get(cycle.end, cycle.end), cycle.extended, _LONG_TERM if cycle.is_long_term else ""]
+    marks = {_DOUBTED_FROM: cycle.doubted_from, _LATE_BUILD: cycle.late_build}
+    parts += [f"{mark}={day}" for mark, day in marks.items() if day]
     return " ".join(filter(None, parts))
 
 
@@ -89,4 +94,6 @@ def read_life_cycles(text: str) -> dict[str, ProductCycles]:
 def _parse_cycle(name: str, cycle_text: str) -> Cycle:
     end, *others = cycle_text.split()
     extended = next(filter(is_date, others), "")
-    return Cycle(name, _READ_ENDS.get(end, end), extended, _LONG_TERM in others)
+    marks = dict(word.split("=") for word in others if "=" in word)
+    cycle = Cycle(name, _READ_ENDS.get(end, end), extended, _LONG_TERM in others)
+    return cycle._replace(doubted_from=marks.get(_DOUBTED_FROM), late_build=marks.get(_LATE_BUILD))

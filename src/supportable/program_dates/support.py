@@ -18,6 +18,7 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
+from supportable.facts.dates import add_days
 from supportable.program_dates import records
 from supportable.program_dates.table import ProgramTable
 
@@ -30,6 +31,10 @@ class Standing(StrEnum):
 
     SUPPORTED = "supported"
     ENDED = "ended"
+    MAY_HAVE_ENDED = "may-have-ended"
+    """No end is announced, but the dates are old, and the product's releases usually end by now."""
+    STILL_BUILT = "still-built"
+    """It is the newest release, and got a build lately, although its listed end has passed."""
     WHOSE_PACKAGE = "whose-package"
     """It has ended for the vendor or for the distribution, and the name does not say which of them maintains it."""
     WHOSE_BUILD = "whose-build"
@@ -79,7 +84,7 @@ class ProgramSupport(NamedTuple):
 def find_support(table: ProgramTable, match: records.ProgramMatch, system: str, day: str, *, is_installed: bool = False) -> ProgramSupport:
     """Return the standing of a program on an operating system, such as `rhel-9`, which is empty if it is not known."""
     product = match.product
-    vendor_support = _find_vendors_support(table, match, day)
+    vendor_support = _find_vendors_support(table, _raise_to_included(match, system), day)
     own_file = vendor_support.end.own_file if vendor_support.end else None
     if (own_file and own_file.is_table) or not may_be_distro_package(match, system):
         return vendor_support
@@ -91,6 +96,9 @@ def find_support(table: ProgramTable, match: records.ProgramMatch, system: str, 
     distro_support = find_distro_support(table, match, system, day)
     # Only a distribution calls its build of Java plainly "OpenJDK".
     is_distributions = match.origin is records.Origin.DISTRIBUTION or is_installed or bool(product.builds and distro_support)
+    if vendor_support.standing is Standing.MAY_HAVE_ENDED and (is_distributions or distro_support):
+        # The vendor's cadence says nothing of a distribution's package.
+        vendor_support = vendor_support._replace(standing=Standing.SUPPORTED)
     if not is_distributions:
         return _combine(vendor_support, distro_support)
     if distro_support:
@@ -98,6 +106,15 @@ def find_support(table: ProgramTable, match: records.ProgramMatch, system: str, 
     if vendor_support.standing is Standing.SUPPORTED and not is_installed:
         return vendor_support
     return ProgramSupport(Standing.UNDATED, vendor_support.release)
+
+
+def _raise_to_included(match: records.ProgramMatch, system: str) -> records.ProgramMatch:
+    """Return the release that an operating system comes with, in place of an older one. Scanners report the keys that those leave."""
+    included = dict(match.product.included_in).get(system)
+    # A bare `4` is not older: it may be any of them.
+    if included and match.is_updated_in_place and len(match.numbers) > 1 and match.numbers < records.numbers_of(included):
+        return match._replace(version=included)
+    return match
 
 
 def may_be_distro_package(match: records.ProgramMatch, system: str) -> bool:
@@ -144,7 +161,7 @@ def _find_vendors_support(table: ProgramTable, match: records.ProgramMatch, day:
     cycles = _find_cycles(match, life_cycle.cycles, day) if life_cycle else []
     if life_cycle is None or (match.product.builds and not cycles):
         return _compare_builds(table, match, day)
-    cycles = cycles or _find_older_cycle(match, life_cycle)
+    cycles = cycles or _find_older_cycle(match, life_cycle) or _find_cycle_between(match, life_cycle, day)
     support = _judge_cycles(match, cycles, life_cycle, match.product.vendor, day)
     if support.standing is Standing.ENDED and _may_be_later(match, life_cycle):
         return ProgramSupport(Standing.WHICH_VERSION, match.name)
@@ -194,10 +211,29 @@ def _find_older_cycle(match: records.ProgramMatch, life_cycle: records.ProductCy
     oldest = min(life_cycle.cycles, key=lambda cycle: match.product.read_numbers(cycle.name), default=None)
     if oldest is None or _comparable_day(oldest.end) >= life_cycle.as_of:
         return []
-    numbers = match.product.read_numbers(oldest.name)
-    if match.numbers > numbers:
-        return []
-    return [records.Cycle(".".join(map(str, match.numbers[: len(numbers)])), records.ENDED_WITHOUT_DATE)]
+    return [] if match.numbers > match.product.read_numbers(oldest.name) else [_make_ended_cycle(match, named_like=oldest)]
+
+
+def _find_cycle_between(match: records.ProgramMatch, life_cycle: records.ProductCycles, day: str) -> list[records.Cycle]:
+    """Return a cycle without a day for an unlisted version, if a later one of its series has ended, and no earlier one is supported."""
+    ended_later = []
+    for cycle in life_cycle.cycles:
+        numbers = match.product.read_numbers(cycle.name)
+        # A user's contract for one release says nothing of its neighbours.
+        if numbers[:1] != match.numbers[:1] or cycle.is_from_table:
+            continue
+        has_ended = _last_day_of(cycle) < day
+        if numbers < match.numbers and not has_ended:
+            return []
+        if numbers > match.numbers and has_ended:
+            ended_later.append(cycle)
+    return [_make_ended_cycle(match, named_like=ended_later[0])] if ended_later else []
+
+
+def _make_ended_cycle(match: records.ProgramMatch, named_like: records.Cycle) -> records.Cycle:
+    """Return the cycle of an unlisted version, with as many numbers as a listed one has: 8.11 for Elasticsearch 8.11.4."""
+    length = len(match.product.read_numbers(named_like.name))
+    return records.Cycle(".".join(map(str, match.numbers[:length])), records.ENDED_WITHOUT_DATE)
 
 
 def _may_be_later(match: records.ProgramMatch, life_cycle: records.ProductCycles) -> bool:
@@ -223,7 +259,20 @@ def _judge_cycles(
     if cycle.own_file:
         end = end._replace(source=cycle.own_file.name, as_of=cycle.own_file.as_of, own_file=cycle.own_file)
     target = _choose_target(match.product, cycle, dates.cycles, day)
-    return ProgramSupport(Standing.ENDED if has_ended else Standing.SUPPORTED, release, end, target=target)
+    if has_ended:
+        standing = Standing.STILL_BUILT if day <= find_last_day_built(cycle) else Standing.ENDED
+    else:
+        standing = Standing.MAY_HAVE_ENDED if any(_is_doubted(cycle, day) for cycle in cycles) else Standing.SUPPORTED
+    return ProgramSupport(standing, release, end, target=target)
+
+
+def find_last_day_built(cycle: records.Cycle) -> str:
+    """Return the last day on which a cycle's late build is recent; empty if it has none."""
+    return add_days(cycle.late_build, records.FRESH_DAYS - 1) if cycle.late_build else ""
+
+
+def _is_doubted(cycle: records.Cycle, day: str) -> bool:
+    return cycle.doubted_from is not None and cycle.doubted_from <= day
 
 
 def _list_choices(cycles: Sequence[records.Cycle]) -> tuple[str, ...]:
@@ -239,7 +288,13 @@ def _choose_target(product: records.ProgramProduct, current: records.Cycle, cycl
     lasting = [cycle for cycle in later if _last_day_of(cycle) > max(day, _last_day_of(current))]
     if not lasting:
         return ""
-    best = max(lasting, key=lambda cycle: (cycle.is_long_term, _last_day_of(cycle), product.read_numbers(cycle.name)))
+    sure = [cycle for cycle in lasting if not _is_doubted(cycle, day)]
+
+    def rank(cycle: records.Cycle) -> tuple[bool, str, records.Numbers]:
+        # An open cycle can be counted on only until its day of doubt.
+        return cycle.is_long_term, cycle.doubted_from or _last_day_of(cycle), product.read_numbers(cycle.name)
+
+    best = max(sure or lasting, key=rank)
     return f"{product.title} {best.label or best.name}"
 
 

@@ -7,6 +7,7 @@ other. `make_end_rule` makes that rule from the date's source. It is never evalu
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cached_property, lru_cache
 
+from supportable.answer.age import UPDATE_DATES, describe_open_end
 from supportable.answer.answer import describe_release_end
 from supportable.answer.caveats import EndKind, LoneMachine
 from supportable.answer.evaluation.outcomes import ClauseOutcome
@@ -251,6 +252,12 @@ def _describe_doubt(support: ProgramSupport) -> tuple[str, str]:
         return "may have ended", f"Which is it? Write its release as {' or '.join(f'`{choice}`' for choice in support.choices)}."
     if end is None:
         return "may have ended", f"Write the full version of {support.release}."
+    if support.standing is Standing.MAY_HAVE_ENDED:
+        update = f"Import a newer `{end.own_file.name}` with `supportable policy import-dates`." if end.own_file else UPDATE_DATES
+        return "may have ended", f"{describe_open_end(support.release, end.as_of)} {update}"
+    if support.standing is Standing.STILL_BUILT:
+        listed = f"{support.release} is listed as ended on {day_in_words(end.day)}, but it is the newest release, and still gets builds."
+        return "may have ended", f"{listed} Ask {end.maintainer} for its last day, and import that as your own date."
     if support.standing in (Standing.ENDED, Standing.SUPPORTED):
         ending = _describe_ended(end) if support.standing is Standing.ENDED else f"ends on {day_in_words(end.day)}"
         return f"is mentioned, and {ending}", f"If {support.release} runs here, give it an entry of its own in the list of software."

@@ -1,14 +1,15 @@
 """Lists the end dates in the table of programs. Callers use them to compute answers only for the days on which these can change."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable
 
 from supportable.answer.programs.dates_in_use import table_in_use
 from supportable.answer.programs.main_program import with_named_programs
 from supportable.evidence.names import name_of
-from supportable.facts.dates import is_date
+from supportable.facts.dates import add_days, is_date
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.program_dates.records import ENDED_WITHOUT_DATE, Cycle, ProgramMatch, overlaps
+from supportable.program_dates.support import find_last_day_built
 
 
 def list_end_days(deployment: Deployment) -> set[str]:
@@ -25,12 +26,16 @@ def list_end_days(deployment: Deployment) -> set[str]:
     return _list_days(cycles)
 
 
-def _list_cycles(match: ProgramMatch, systems: Iterable[str]) -> Iterator[Cycle]:
+def _list_cycles(match: ProgramMatch, systems: Iterable[str]) -> list[Cycle]:
     table, product = table_in_use(), match.product
     cycles = [cycle for build in (product.id, *product.builds) if build in table.life_cycles for cycle in table.life_cycles[build].cycles]
     for system in table.distributions.keys() & systems:
         cycles += table.distributions[system].ships.get(product.id, ())
-    return (cycle for cycle in cycles if overlaps(match.numbers, product.read_numbers(cycle.name)))
+    own_cycles = [cycle for cycle in cycles if overlaps(match.numbers, product.read_numbers(cycle.name))]
+    if own_cycles and not match.is_updated_in_place:
+        return own_cycles
+    # An unlisted release ends with the others of its series, and one that is updated in place may count as a later one.
+    return [cycle for cycle in cycles if product.read_numbers(cycle.name)[:1] == match.numbers[:1]]
 
 
 def list_all_end_days() -> set[str]:
@@ -43,4 +48,9 @@ def list_all_end_days() -> set[str]:
 
 
 def _list_days(cycles: Iterable[Cycle]) -> set[str]:
-    return {day for cycle in cycles for day in (cycle.end, cycle.extended) if day != ENDED_WITHOUT_DATE and is_date(day)}
+    days = set()
+    for cycle in cycles:
+        days.update((cycle.end, cycle.extended, find_last_day_built(cycle)))
+        if cycle.doubted_from:
+            days.add(add_days(cycle.doubted_from, -1))
+    return {day for day in days if day != ENDED_WITHOUT_DATE and is_date(day)}

@@ -2,7 +2,7 @@
 
 1. A pack knows its release, as for `PostgreSQL 12`: by the rules (`judging.py`).
 2. The table of programs has a date for it, as for `Tomcat 8.5`: by that date (`dated.py`).
-3. The table has several dates, and the name does not say which counts, as for `Java 8`: the answer asks (`dated.py`).
+3. The table has several dates, and the name does not say which counts, as for `Java 8`; or its date is in doubt: the answer asks.
 4. Otherwise it is undated. So is an installed package of a distribution for which we have no date.
 """
 
@@ -20,6 +20,8 @@ from supportable.program_dates.own_dates import is_listed_product
 from supportable.program_dates.records import ENDS_WITH_OS, Origin, ProgramMatch
 from supportable.program_dates.support import ProgramSupport, Standing, find_distro_support, find_support, is_unshipped
 
+_DOUBTED = (Standing.MAY_HAVE_ENDED, Standing.STILL_BUILT)
+
 
 def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -> SortedPrograms:
     """Classify the programs by how they are judged on a day."""
@@ -34,7 +36,7 @@ def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -
             continue
         match = table_in_use().match(program.name, program.version) if as_of else None
         if match is not None and match.version and not match.product.has_rules:
-            for dating in _look_up(program, match, stated, as_of):
+            for dating in _look_up(program, match, programs, stated, as_of):
                 _add_dating(dating, classified, as_of)
         elif not is_mentioned:
             classified.undated.append(program)
@@ -64,7 +66,9 @@ def _has_rules(program: Program) -> bool:
 
 def _add_dating(dating: ProgramDates, classified: SortedPrograms, as_of: str) -> None:
     presence, standing = dating.program.presence, dating.support.standing
-    if presence is Presence.MENTIONED:
+    if standing in _DOUBTED:
+        classified.doubtful.append(dating)
+    elif presence is Presence.MENTIONED:
         if standing in (Standing.ENDED, Standing.WHOSE_PACKAGE) or _ends_soon(dating.support, as_of):
             classified.doubtful.append(dating)
     elif standing in (Standing.SUPPORTED, Standing.ENDED):
@@ -82,11 +86,11 @@ def _ends_soon(support: ProgramSupport, as_of: str) -> bool:
     return support.end.day != ENDS_WITH_OS and is_soon(support.end.day, as_of)
 
 
-def _look_up(program: Program, match: ProgramMatch, stated: Deployment, as_of: str) -> Iterator[ProgramDates]:
+def _look_up(program: Program, match: ProgramMatch, programs: Sequence[Program], stated: Deployment, as_of: str) -> Iterator[ProgramDates]:
     """Yield the dates of a program: once, or for each node if their operating systems give different ones."""
     by_node = {}
     for name, machine in _list_machines(program, stated).items():
-        on_machine = with_stated_origin(match, machine)
+        on_machine = with_stated_origin(find_newest_in_place(match, name, programs), machine)
         is_installed = program.presence is Presence.INSTALLED
         by_node[name] = find_support(table_in_use(), on_machine, name_system(machine), as_of, is_installed=is_installed)
     supports = set(by_node.values())
@@ -94,6 +98,19 @@ def _look_up(program: Program, match: ProgramMatch, stated: Deployment, as_of: s
         yield ProgramDates(program, match, supports.pop())
     else:
         yield from (ProgramDates(program._replace(node=name), match, support) for name, support in by_node.items())
+
+
+def find_newest_in_place(match: ProgramMatch, node: str, programs: Sequence[Program]) -> ProgramMatch:
+    """Return the release that has replaced this one on a node, or else this one: .NET Framework 4.8 for 4.0, if both are listed."""
+    if not match.is_updated_in_place:
+        return match
+    releases = [match]
+    for program in programs:
+        is_there = program.presence is not Presence.MENTIONED and item_key(NODES, program.node or node) == item_key(NODES, node)
+        other = table_in_use().match(program.name, program.version) if is_there else None
+        if other and other.product == match.product and other.is_updated_in_place:
+            releases.append(other)
+    return max(releases, key=lambda release: release.numbers)
 
 
 def _list_machines(program: Program, stated: Deployment) -> dict[str, Values]:

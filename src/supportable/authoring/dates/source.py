@@ -131,14 +131,14 @@ def _from_reply(data: bytes) -> SourceData:
     if reply.get("total", len(api_products)) != len(api_products):
         raise _UnusableError(f"it announces {reply['total']!r} products, but has {len(api_products)}")
     products, programs = {}, {}
-    known_programs = shipped_table().map_addresses()
+    known_programs, as_of = shipped_table().map_addresses(), _in_utc(reply.get("generated_at"))
     for entry in filter(_is_mapping, api_products):
         name = str(entry.get("name"))
         if product := DATED_PRODUCTS.get(name):
             products[product.name] = _parse_cycles(product, [_as_in_file(release) for release in _list_releases(product.title, entry)])
         elif program := known_programs.get(name):
-            programs[program.id] = _parse_program(program, [_as_in_file(release) for release in _list_releases(program.title, entry)])
-    as_of = _in_utc(reply.get("generated_at"))
+            releases = [_as_in_file(release) for release in _list_releases(program.title, entry)]
+            programs[program.id] = _parse_program(program, releases, as_of)
     return SourceData(products, as_of, f"API response of {as_of[:10]}", programs=programs)
 
 
@@ -170,13 +170,13 @@ def _from_clone(clone: Checkout) -> SourceData:
         if builds := _from_build_list(clone.text(file, commit) or ""):
             return builds
     products, programs = {}, {}
+    as_of = _in_utc(clone.time(commit))
     for product in DATED_PRODUCTS.values():
         if releases := _read_releases(clone, commit, product.file or product.name, product.title):
             products[product.name] = _parse_cycles(product, releases)
     for program in shipped_table().map_addresses().values():
         if releases := _read_releases(clone, commit, program.id, program.title):
-            programs[program.id] = _parse_program(program, releases)
-    as_of = _in_utc(clone.time(commit))
+            programs[program.id] = _parse_program(program, releases, as_of)
     return SourceData(products, as_of, f"commit {commit[:12]} of {as_of[:10]}", programs=programs)
 
 
@@ -234,12 +234,12 @@ def _check_releases(title: str, releases: list[dict[str, Any]], columns: Mapping
             raise _UnusableError(f"`{error.key}` of {title} {name} is not a date: {release[error.key]!r}") from None
 
 
-def _parse_program(program: records.ProgramProduct, releases: list[dict[str, Any]]) -> tuple[records.Cycle, ...]:
+def _parse_program(program: records.ProgramProduct, releases: list[dict[str, Any]], as_of: str) -> tuple[records.Cycle, ...]:
     _check_releases(program.title, releases, {"support": "eol", "extended": "eoes"})
     rows = []
     for release in releases:
         rows.append(release | {column: release.get(find_key(release, column)) for column in ("eol", "eoes", "lts")})
-    return read_cycles(program, rows)
+    return read_cycles(program, rows, as_of[:10])
 
 
 def _parse_cycles(product: Product, releases: list[dict[str, Any]]) -> list[Cycle]:

@@ -21,6 +21,7 @@ from supportable.files.yaml_checks import Problems
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar, as_list
 from supportable.policy.folders.pack_files import SHIPPED
 from supportable.policy.parsing.parse_values import text_or_empty
+from supportable.program_dates.cadence import SourceRow, add_doubts
 from supportable.program_dates.labels import make_cycle
 from supportable.program_dates.names import parse_name
 from supportable.program_dates.records import ENDED_WITHOUT_DATE, OWN_VENDOR, Cycle, OwnDates, OwnFile, ProgramProduct
@@ -44,6 +45,7 @@ def read_product(product_file: ProductFile, file: str, problems: Problems) -> tu
     """Return the names and cycles of a product, and the cycles that cannot be used. The file's mistakes are added to `problems`."""
     source = OwnFile(on_one_line(file), product_file.published or "")
     cycles: dict[str, Cycle] = {}
+    rows: dict[Cycle, SourceRow] = {}
     skipped_cycles = []
     for file_cycle in read_cycles(product_file, {"support": "eol", "extended": "eoes"}, problems):
         name = on_one_line(file_cycle.name.text)
@@ -51,6 +53,7 @@ def read_product(product_file: ProductFile, file: str, problems: Problems) -> tu
             problems.add(f"`{name}` duplicates an earlier release", file_cycle.name.place, "keep one of them")
         elif "support" in file_cycle.ends or file_cycle.has_ended_without_day:
             cycles[name] = _read_cycle(name, file_cycle)._replace(own_file=source)
+            rows[cycles[name]] = cells_of(file_cycle.entry)
         else:
             skipped_cycles.append(SkippedCycle(file_cycle.name.place, name, NO_END_GIVEN))
     title = _name_product(product_file)
@@ -58,7 +61,9 @@ def read_product(product_file: ProductFile, file: str, problems: Problems) -> tu
         problems.add(NO_END_GIVEN, product_file.place, "write `eol` for each release")
     elif not parse_name(title).words:
         problems.add(f"`{title}` cannot be the name of a product", product_file.place, "write its name under `title`")
-    return OwnDates(_describe_product(product_file, title), tuple(cycles.values())), skipped_cycles
+    # A cadence can be projected only from the day on which the file was current.
+    dated_cycles = add_doubts(rows, source.as_of) if source.as_of else tuple(rows)
+    return OwnDates(_describe_product(product_file, title), dated_cycles), skipped_cycles
 
 
 def _read_cycle(name: str, file_cycle: WrittenCycle) -> Cycle:

@@ -118,6 +118,10 @@ def _write_cycle(cycle: Cycle) -> str:
         extra_keys.append(f"extended: {quoted(cycle.extended)}")
     if cycle.is_long_term:
         extra_keys.append("lts: true")
+    if cycle.doubted_from:
+        extra_keys.append(f"doubted_from: {quoted(cycle.doubted_from)}")
+    if cycle.late_build:
+        extra_keys.append(f"late_build: {quoted(cycle.late_build)}")
     if cycle.code_names:
         extra_keys.append(f"code_names: {_write_list(cycle.code_names)}")
     return f"{{end: {end}, {', '.join(extra_keys)}}}" if extra_keys else end

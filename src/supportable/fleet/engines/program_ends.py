@@ -7,9 +7,10 @@ from typing import Any, NamedTuple
 from supportable.answer.endings import Ending
 from supportable.answer.problem import Problem
 from supportable.answer.programs.dated import judge_dated_programs
+from supportable.answer.programs.dates_in_use import table_in_use
 from supportable.answer.programs.judged import ProgramDates
 from supportable.answer.programs.main_program import date_main_package, is_appliance
-from supportable.answer.programs.sorting import sort_programs
+from supportable.answer.programs.sorting import find_newest_in_place, sort_programs
 from supportable.evidence.names.main_application import read_program
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, DISTRIBUTION_PACKAGES, NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -109,7 +110,13 @@ def _group_machines(batch: pyarrow.RecordBatch, fields: tuple[str, ...]) -> Iter
 
 def _list_present_programs(doubts: str) -> list[Program]:
     appliances = [Program(name, INVENTORY) for name in list_unread_systems(doubts) if is_appliance(name)]
-    return [*(program for program in list_programs(doubts) if program.presence is not Presence.MENTIONED), *appliances]
+    programs = [program for program in list_programs(doubts) if program.presence is not Presence.MENTIONED]
+    return [*(program for program in programs if not _is_replaced(program, programs)), *appliances]
+
+
+def _is_replaced(program: Program, programs: list[Program]) -> bool:
+    match = table_in_use().match(program.name, program.version)
+    return match is not None and find_newest_in_place(match, program.node, programs) != match
 
 
 def _is_on(program: Program, node: str | None) -> bool:

@@ -19,7 +19,7 @@ from supportable.policy.parsing.shapes import DAY, FLAG, TEXT, TEXTS, Keys, by_n
 from supportable.program_dates.labels import make_cycle
 from supportable.program_dates.records import ENDED_WITHOUT_DATE, OWN_VENDOR, Cycle, OwnDates, OwnFile, ProgramProduct
 
-_CYCLE: Keys = {"end": required(TEXT), "extended": DAY, "lts": FLAG, "code_names": TEXTS}
+_CYCLE: Keys = {"end": required(TEXT), "extended": DAY, "lts": FLAG, "code_names": TEXTS, "doubted_from": DAY, "late_build": DAY}
 _NAME_LISTS = ("names", "ordinary_names", "vendor_words", "packages")
 _ENDS = {"open": "", "ended": ENDED_WITHOUT_DATE}
 _ENDOFLIFE_SUFFIXES = (".md", ".json")
@@ -62,6 +62,8 @@ def _parse_cycle(name: str, node: YamlNode, problems: Problems) -> Cycle:
         extended=_parse_day(node, "extended", problems),
         is_long_term=flag_of(node, "lts", problems),
         code_names=tuple(texts_of(node, "code_names", problems)),
+        doubted_from=_parse_day(node, "doubted_from", problems) or None,
+        late_build=_parse_day(node, "late_build", problems) or None,
     )
 
 

@@ -1,5 +1,6 @@
 # The release cycles of the programs in products.yaml. This file is generated; `supportable policy update --dates` renews the dates.
 # Each cycle has its last day, or `open` or `ended` where the source gives none; then any last day of paid support, and `lts`.
+# `doubted-from` and `late-build` are explained in cadence.py and records.py.
 amazon-corretto:
   source: https://endoflife.date/amazon-corretto
   as_of: 2027-01-02
@@ -23,10 +24,10 @@ apache-activemq:
   source: https://endoflife.date/apache-activemq
   as_of: 2027-01-02
   cycles:
-    6.4: open
-    6.3: open
+    6.4: open doubted-from=2028-02-28
+    6.3: open doubted-from=2027-06-26
     6.2: 2026-08-10
-    5.19: open
+    5.19: open doubted-from=2027-06-26
     6.1: 2025-12-02
     6.0: 2024-03-17
     5.18: 2025-03-11
@@ -52,9 +53,9 @@ apache-cassandra:
   source: https://endoflife.date/apache-cassandra
   as_of: 2027-01-02
   cycles:
-    5.0: open
-    4.1: open
-    4.0: open
+    5.0: open doubted-from=2031-05-20
+    4.1: open doubted-from=2029-09-15
+    4.0: open doubted-from=2028-01-12
     3.11: 2024-09-05
     3.0: 2024-09-05
 apache-http-server:
@@ -69,9 +70,9 @@ apache-kafka:
   source: https://endoflife.date/apache-kafka
   as_of: 2027-01-02
   cycles:
-    4.4: open
-    4.3: open
-    4.2: open
+    4.4: open doubted-from=2027-12-25
+    4.3: open doubted-from=2027-08-01
+    4.2: open doubted-from=2027-04-02
     4.1: 2026-10-26 2027-10-15
     4.0: 2026-07-03 2027-06-11
     3.9: 2026-07-03 2027-02-19
@@ -175,8 +176,8 @@ cisco-ios-xe:
   source: https://endoflife.date/cisco-ios-xe
   as_of: 2027-01-02
   cycles:
-    26.2: open lts
-    26.1: open lts
+    26.2: open lts doubted-from=2029-08-27
+    26.1: open lts doubted-from=2028-08-28
     17.18: 2029-09-30 lts
     17.17: 2026-07-30
     17.16: 2026-01-13
@@ -241,7 +242,7 @@ confluence:
   source: https://endoflife.date/confluence
   as_of: 2027-01-02
   cycles:
-    11.1: open
+    11.1: open doubted-from=2028-02-15
     11.0: 2028-10-08
     10.2: 2028-03-31 lts
     10.1: 2027-10-07
@@ -324,7 +325,7 @@ consul:
   source: https://endoflife.date/consul
   as_of: 2027-01-02
   cycles:
-    2.1: open
+    2.1: open doubted-from=2027-12-13
     2.0: 2028-04-30
     1.22: 2026-10-31
     1.21: 2027-04-30 lts
@@ -430,8 +431,8 @@ elasticsearch:
   source: https://endoflife.date/elasticsearch
   as_of: 2027-01-02
   cycles:
-    9.6: open
-    9.5: open
+    9.6: open doubted-from=2027-06-07
+    9.5: open doubted-from=2027-04-02
     9.4: 2026-12-07
     9.3: 2026-08-04
     9.2: 2026-05-05
@@ -647,7 +648,7 @@ hashicorp-vault:
   source: https://endoflife.date/hashicorp-vault
   as_of: 2027-01-02
   cycles:
-    2.2: open
+    2.2: open doubted-from=2027-04-02
     2.1: 2026-10-14
     2.0: 2026-08-31
     1.21: 2026-04-13 2027-04-30
@@ -667,8 +668,8 @@ ibm-mq:
   source: https://endoflife.date/ibm-mq
   as_of: 2027-01-02
   cycles:
-    10.0: open
-    9.4: open
+    10.0: open doubted-from=2030-06-11
+    9.4: open doubted-from=2028-06-13
     9.3: 2027-09-30 2031-09-30
     9.2: 2025-09-30 2029-09-30
     9.1: 2023-09-30 2027-09-30
@@ -684,8 +685,8 @@ influxdb:
   source: https://endoflife.date/influxdb
   as_of: 2027-01-02
   cycles:
-    3.12: open
-    3.11: open
+    3.12: open doubted-from=2027-04-02
+    3.11: open doubted-from=2027-04-02
     3.10: 2026-10-02
     3.9: 2026-07-30
     3.8: 2026-06-17
@@ -697,13 +698,13 @@ influxdb:
     3.2: 2025-08-26
     3.1: 2025-07-30
     3.0: 2025-06-25
-    2: open
-    1: open
+    2: open doubted-from=2027-04-02
+    1: open doubted-from=2027-04-02
 jenkins:
   source: https://endoflife.date/jenkins
   as_of: 2027-01-02
   cycles:
-    2.580: open lts
+    2.580: open lts doubted-from=2027-04-02
     2.568: 2026-09-30 lts
     2.555: 2026-06-10 lts
     2.541: 2026-04-15 lts
@@ -726,7 +727,7 @@ jira-software:
   source: https://endoflife.date/jira-software
   as_of: 2027-01-02
   cycles:
-    12.0: open
+    12.0: open doubted-from=2028-03-12
     11.3: 2028-03-31 lts
     11.2: 2027-11-06
     11.1: 2027-09-24
@@ -811,7 +812,7 @@ keycloak:
   source: https://endoflife.date/keycloak
   as_of: 2027-01-02
   cycles:
-    26.8: open
+    26.8: open doubted-from=2027-04-02
     26.7: 2026-10-01
     26.6: 2026-07-09
     26.5: 2026-04-08
@@ -843,8 +844,8 @@ kibana:
   source: https://endoflife.date/kibana
   as_of: 2027-01-02
   cycles:
-    9.6: open
-    9.5: open
+    9.6: open doubted-from=2027-06-07
+    9.5: open doubted-from=2027-04-02
     9.4: 2026-12-07
     9.3: 2026-08-04
     9.2: 2026-05-05
@@ -903,8 +904,8 @@ logstash:
   source: https://endoflife.date/logstash
   as_of: 2027-01-02
   cycles:
-    9.6: open
-    9.5: open
+    9.6: open doubted-from=2027-06-07
+    9.5: open doubted-from=2027-04-02
     9.4: 2026-12-07
     9.3: 2026-08-04
     9.2: 2026-05-05
@@ -1260,10 +1261,10 @@ postfix:
   source: https://endoflife.date/postfix
   as_of: 2027-01-02
   cycles:
-    3.11: open
-    3.10: open
-    3.9: open
-    3.8: open
+    3.11: open doubted-from=2029-12-23
+    3.10: open doubted-from=2029-01-10
+    3.9: open doubted-from=2028-01-29
+    3.8: open doubted-from=2027-04-02
     3.7: 2026-03-06
     3.6: 2025-02-16
     3.5: 2024-03-06
@@ -1297,7 +1298,7 @@ proxmox-backup-server:
   source: https://endoflife.date/proxmox-backup-server
   as_of: 2027-01-02
   cycles:
-    4: open
+    4: open doubted-from=2027-07-22
     3: 2026-08-31
     2: 2024-07-31
     1: 2022-09-30
@@ -1365,8 +1366,8 @@ redis:
   source: https://endoflife.date/redis
   as_of: 2027-01-02
   cycles:
-    8.12: open
-    8.10: open
+    8.12: open doubted-from=2027-09-27
+    8.10: open doubted-from=2027-06-16
     8.8: 2027-01-29
     8.6: 2026-11-25
     8.4: 2026-08-10
@@ -1403,8 +1404,8 @@ solr:
   source: https://endoflife.date/solr
   as_of: 2027-01-02
   cycles:
-    10: open
-    9: open
+    10: open doubted-from=2029-02-17
+    9: open doubted-from=2027-08-26
     8: 2024-10-25
     7: 2022-05-11
     6: 2019-03-13
@@ -1459,7 +1460,7 @@ squid:
   source: https://endoflife.date/squid
   as_of: 2027-01-02
   cycles:
-    7: open
+    7: open doubted-from=2027-07-15
     6: 2025-07-10
     5: 2023-07-06
     4: 2021-10-04
@@ -1477,8 +1478,8 @@ tomcat:
   source: https://endoflife.date/tomcat
   as_of: 2027-01-02
   cycles:
-    11.0: open
-    10.1: open
+    11.0: open doubted-from=2030-11-04
+    10.1: open doubted-from=2028-10-24
     10.0: 2022-10-31
     9.0: 2027-03-31
     8.5: 2024-03-31
@@ -1507,7 +1508,7 @@ veeam-backup-for-microsoft-365:
   source: https://endoflife.date/veeam-backup-for-microsoft-365
   as_of: 2027-01-02
   cycles:
-    8: 2026-09-03
+    8: 2026-09-03 late-build=2026-12-17
     7: 2026-06-28
     6: 2024-03-09
     5: 2023-12-02
@@ -1518,7 +1519,7 @@ veeam-one:
   source: https://endoflife.date/veeam-one
   as_of: 2027-01-02
   cycles:
-    13: open
+    13: open doubted-from=2029-08-13
     12: 2027-02-01
     11: 2024-02-01
     10: 2023-02-01

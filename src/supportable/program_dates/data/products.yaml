@@ -11,6 +11,8 @@
 # drops_leading_one  1.8 means 8
 # is_system_tool     a distribution installs it for its own use, so its package is only counted
 # is_appliance       it may stand in place of an operating system
+# updated_in_place   the major version whose releases replace each other, so that only the newest on a machine counts
+# included_in        the release of that series which an operating system comes with. No older one counts there.
 # has_rules          a pack has its dates, under the same id
 
 # Runtimes
@@ -29,6 +31,15 @@ dotnetfx:
   vendor_words: [Microsoft, MS]
   editions: [Client Profile, Extended, Full, Runtime]
   lowest: 3.5
+  updated_in_place: 4
+  # dotnet/docs, docs/framework/install/versions-and-dependencies.md, commit 210a5d471586.
+  included_in:
+    windows-server-2012: 4.5
+    windows-server-2012-r2: 4.5.1
+    windows-server-2016: 4.6.2
+    windows-server-2019: 4.7.2
+    windows-server-2022: 4.8
+    windows-server-2025: 4.8.1
 java:
   title: Java
   vendor: its vendor
