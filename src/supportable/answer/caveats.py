@@ -79,6 +79,15 @@ class EndedFixes(NamedTuple):
     """Whether no stream was stated, and the first offer has ended, which many subscriptions include."""
 
 
+class RunningFreePhase(NamedTuple):
+    """A release whose regular support is over, and the `name` of the phase that still gives it free fixes, for what it `covers`."""
+
+    release: str
+    regular_end: str
+    name: str
+    covers: str
+
+
 class PossibleEdition(NamedTuple):
     """An edition with extended support, which the nodes may run. It lasts `until` a day, or a rule says that it has `ended`."""
 
@@ -196,6 +205,7 @@ class Caveats(NamedTuple):
     """Whether the nodes are hosts that run a hypervisor."""
     is_missing_witness_unchecked: bool = False
     ended_fixes: tuple[EndedFixes, ...] = ()
+    free_phases: tuple[RunningFreePhase, ...] = ()
     editions: tuple[PossibleEdition, ...] = ()
     open_releases: tuple[OpenRelease, ...] = ()
     invalid_waivers: tuple[InvalidWaiver, ...] = ()

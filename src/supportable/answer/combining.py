@@ -170,6 +170,7 @@ def _join(decisions: Sequence[Decision]) -> Decision:
             bought=_union(decision.caveats.bought for decision in decisions),
             bought_ahead=_union(decision.caveats.bought_ahead for decision in decisions),
             ended_fixes=_union(decision.caveats.ended_fixes for decision in decisions),
+            free_phases=_union(decision.caveats.free_phases for decision in decisions),
         ),
         typed_words=_join_words([decision.typed_words for decision in decisions]),
         details=_join_details([decision.details for decision in decisions]),

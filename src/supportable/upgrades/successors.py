@@ -20,6 +20,7 @@ from supportable.facts.scopes import KnownValues, atoms_of
 from supportable.facts.short_term import short_term_releases
 from supportable.facts.truth import FALSE
 from supportable.facts.vocabulary import table
+from supportable.policy.tables.free_phases import name_end_of_support
 from supportable.policy.tables.moves import CHANGES
 from supportable.policy.tables.procedures import NumberedReleases, numbered_releases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
@@ -112,7 +113,7 @@ def is_in_support(field: str, release: object, as_of: str) -> bool:
     """Return whether a release as a whole is in support, so that only one of its updates or editions can have ended."""
     for entry in _entries(field):
         is_whole_release = entry.value == release and not entry.narrowed_by
-        if is_whole_release and _SUPPORT in entry.ends and not entry.ends[_SUPPORT][-1].over_by(as_of):
+        if is_whole_release and _SUPPORT in entry.ends and not entry.ends[name_end_of_support(entry)][-1].over_by(as_of):
             return True
     return False
 
@@ -189,5 +190,5 @@ def _name(field: str, facts: KnownValues) -> str:
 def _make_successor(name: str, facts: dict[str, Value], entry: DatedRelease) -> Successor:
     # A vendor may move an end. The last date that it published counts.
     ends = {kind: history[-1].until or NO_DATE for kind, history in entry.ends.items()}
-    until = ends.get(_SUPPORT) or min(ends.values(), default=NO_DATE)
+    until = ends.get(name_end_of_support(entry)) or min(ends.values(), default=NO_DATE)
     return Successor(name, tuple(facts.items()), entry.out, until, extended_until=max(ends.values(), default=NO_DATE))

@@ -17,6 +17,7 @@ from supportable.facts.fields import FIELDS, TOPICS
 from supportable.policy.engine.clauses import Clause, Level, Pack, conditions_read, fields_in, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE, NOT_APPLICABLE, Compiled
 from supportable.policy.engine.documents import Document
+from supportable.policy.tables.free_phases import level_after_failure
 from supportable.policy.tables.products import minor_release_rules
 
 
@@ -67,7 +68,7 @@ class ClauseOutcome(_OutcomeFields):
     @cached_property
     def can_lower_status(self) -> bool:
         """Whether the clause is a requirement whose failure leaves less than full support."""
-        return self.clause.kind == "requirement" and self.pack.tier(self.clause.caps or "").level is not Level.FULL
+        return self.clause.kind == "requirement" and level_after_failure(self.clause, self.pack) is not Level.FULL
 
     @cached_property
     def gives_end_date(self) -> bool:

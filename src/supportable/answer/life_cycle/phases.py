@@ -4,8 +4,10 @@ An entry dates one release, or one of its updates, with a history of ends for ea
 Windows Server 2016 has mainstream support, regular support until 2027-01-12, and then a paid phase, Extended Security Updates.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 
+from supportable.answer.caveats import RunningFreePhase
+from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.headline_subjects import Phase
 from supportable.answer.life_cycle.dated_tables import may_be_sold
@@ -14,9 +16,11 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import holds
 from supportable.facts.dates import NO_DATE
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE
+from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.scopes import KnownValues
 from supportable.facts.truth import FALSE
+from supportable.policy.engine.compile import CODE_FALSE
+from supportable.policy.tables.free_phases import find_free_phase, free_phases_by_rule
 from supportable.policy.tables.procedures import NumberedReleases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import release_of, releases_for
@@ -62,6 +66,10 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
     days = {name: history[-1].until for entry in entries for name, history in entry.ends.items()}
     regular_phase = SUPPORT if SUPPORT in days else next(iter(days), SUPPORT)
     last_day = days.pop(regular_phase, None)
+    if free_phase := find_free_phase(entries[-1]) if entries else None:
+        yield Phase(SUPPORT, days[free_phase.end])
+        yield Phase(SUPPORT, last_day)
+        return
     yield Phase(regular_phase.replace("-", " "), last_day)
     if last_day and last_day < (days.get(_MAINSTREAM) or ""):
         del days[_MAINSTREAM]  # Only a later service pack had it for so long.
@@ -75,6 +83,17 @@ def list_phases(entries: list[DatedRelease], rule: ClauseOutcome, known: Deploym
                 yield Phase(offer_clause.offer.name, day, is_paid=True)
         else:
             yield Phase(_NAMES.get(name, name.replace("-", " ")), day)
+
+
+def list_running_free_phases(context: RuleContext, outcomes: Iterable[ClauseOutcome]) -> Iterator[RunningFreePhase]:
+    """Yield each operating system of the nodes that is past its regular support, and in a free phase such as Debian LTS."""
+    if not any(outcome.code == CODE_FALSE and outcome.clause.id in free_phases_by_rule() for outcome in outcomes):
+        return
+    for node in context.known.node_views():
+        for entry in find_dated_releases(OS_RELEASE, node) if OS_RELEASE in node else ():
+            phase, regular_end = find_free_phase(entry), entry.ends[SUPPORT][-1].until or NO_DATE
+            if phase and regular_end < context.as_of and not entry.ends[phase.end][-1].over_by(context.as_of):
+                yield RunningFreePhase(name_of(OS_RELEASE, entry.value), regular_end, phase.name, phase.covers)
 
 
 def list_streams(streams: UpdateStreams) -> Iterator[Phase]:

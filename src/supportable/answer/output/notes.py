@@ -6,7 +6,7 @@ the full answer or a system's row in a list.
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.caveats import End, EndedFixes, EndKind, LoneMachine, NonMemberServers, PossibleEdition, SupersededUpdate
+from supportable.answer.caveats import Caveats, End, EndedFixes, EndKind, LoneMachine, NonMemberServers, PossibleEdition, SupersededUpdate
 from supportable.answer.decision import Decision
 from supportable.answer.output.evidence_words import describe_reports
 from supportable.answer.output.fault_words import STATE_NOTES, describe_faults
@@ -95,7 +95,7 @@ def describe_caveats(decision: Decision) -> tuple[str, ...]:
         exception = ", except the lack of a witness" if caveats.is_missing_witness_unchecked else ""
         texts.append(f"only the release and the stated features of the hosts were checked{exception}")
     if decision.status == SUPPORTED:
-        texts += map(_describe_ended_fixes, caveats.ended_fixes)
+        texts += _describe_ended_phases(caveats)
     return tuple(dict.fromkeys(texts))
 
 
@@ -103,7 +103,7 @@ def list_row_warnings(decision: Decision) -> tuple[str, ...]:
     """Return the warnings in and below the headline, as short clauses."""
     caveats = decision.caveats
     texts = [f"supported only through {joined(caveats.bought)}"] if caveats.bought else []
-    texts += map(_describe_ended_fixes, caveats.ended_fixes)
+    texts += _describe_ended_phases(caveats)
     # What an offer covers is too long for a row.
     texts += describe_caveats(decision._replace(caveats=caveats._replace(offer_scope="")))
     texts += decision.typed_words.warnings
@@ -119,6 +119,7 @@ def describe_remedies(decision: Decision) -> tuple[str, ...]:
     """Return what to do or to find out about the releases."""
     caveats = decision.caveats
     sentences = [advise_on_fixes(minor_release) for minor_release in caveats.ended_fixes]
+    sentences += [f"{phase.name} still provides free fixes, for {phase.covers}." for phase in caveats.free_phases]
     sentences += [printable(record.remedy) for record in decision.doubts if record.obstacle is UnclearReason.MENTIONED]
     if update := caveats.superseded_update:
         source = f"{update.document.title}, {update.document.address}"
@@ -183,6 +184,12 @@ def _describe_superseded(update: SupersededUpdate) -> str:
     return f"{update.installed} gets no more security updates"
 
 
+def _describe_ended_phases(caveats: Caveats) -> list[str]:
+    """Return what has ended for the releases that are still in support."""
+    regular_ends = [f"regular support for {phase.release} ended on {day_in_words(phase.regular_end)}" for phase in caveats.free_phases]
+    return [*map(_describe_ended_fixes, caveats.ended_fixes), *regular_ends]
+
+
 def _describe_ended_fixes(minor_release: EndedFixes) -> str:
     kind = (minor_release.bought or "standard") if minor_release.offers else "all"
     day = end_in_words(minor_release.day, is_planned=minor_release.is_planned)
@@ -243,7 +250,7 @@ def describe_machine(decision: Decision) -> str:
             text += f", and no end is announced for {joined(machine.without_end)}"
     else:
         text = f"{joined(machine.without_end)} {'is' if len(machine.without_end) == 1 else 'are'} in support, and no end is announced"
-    limits = [_describe_ended_fixes(minor_release) for minor_release in decision.caveats.ended_fixes]
+    limits = _describe_ended_phases(decision.caveats)
     if (expiry := decision.expiry) and expiry.kind is EndKind.STREAM:
         limits.append(f"on {day_in_words(expiry.day)} {expiry.text}")
     if limits:

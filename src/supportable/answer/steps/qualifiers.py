@@ -14,6 +14,7 @@ from supportable.answer.evaluation.identity_questions import is_known
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.machines import find_machine, leads_with_life_cycle
 from supportable.answer.life_cycle.minor_fixes import find_ended_fixes
+from supportable.answer.life_cycle.phases import list_running_free_phases
 from supportable.answer.life_cycle.release_sets import list_possible_releases
 from supportable.answer.notes.not_judged import list_fields_by_rule, list_read_fields
 from supportable.answer.notes.unknown_edition import find_possible_editions
@@ -84,6 +85,7 @@ def find_caveats(
     # A system that is in support may still get no more fixes.
     is_in_support = status == SUPPORTED or machine is not None
     ended_fixes = find_ended_fixes(context, as_of=as_of) if is_in_support else ()
+    free_phases = list_running_free_phases(context, strict_outcomes) if is_in_support else ()
     superseded_update = _find_superseded_update(assessment, as_of) if is_in_support else None
 
     has_failed_items = status == SUPPORTED and any(bundle.remedies for bundle in assessment.stated.collected)
@@ -97,6 +99,7 @@ def find_caveats(
         is_about_hosts=is_identified and are_hosts(context.known),
         is_missing_witness_unchecked=is_witness_unchecked,
         ended_fixes=ended_fixes,
+        free_phases=tuple(dict.fromkeys(free_phases)),
         superseded_update=superseded_update,
         editions=find_possible_editions(context, problems, bought),
         faults=find_faults(assessment.stated),

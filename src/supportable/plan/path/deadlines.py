@@ -21,6 +21,7 @@ from supportable.facts.truth import Truth
 from supportable.plan.search.requirements import Requirement, RequirementSet
 from supportable.policy.engine.clauses import Pack, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_FALSE, NOT_APPLICABLE, Listings, Outcomes, listings_of
+from supportable.policy.tables.free_phases import level_after_failure
 from supportable.policy.tables.products import minor_release_rules, release_fields
 from supportable.verdict.pack_history import PackHistory
 
@@ -105,7 +106,7 @@ class ExpiryFinder:
             is_new_failure = code == CODE_FALSE and clause.id not in failing_today
             if not is_new_failure or clause.kind != "requirement" or clause.id in minor_release_rules():
                 continue
-            level_if_unmet = pack.tier(clause.caps or "").level
+            level_if_unmet = level_after_failure(clause, pack)
             if level_if_unmet < self.requirement_set.level:
                 yield Requirement(number=position, clause=clause, pack=pack, fields=tuple(fields_read(clause, pack.matrices)))
 

@@ -19,6 +19,7 @@ from supportable.plan.model.chosen_values import FactValue
 from supportable.plan.model.cost_model import CostModel
 from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tier, conditions_read, fields_in, fields_read, matrices_read
 from supportable.policy.engine.compile import CODE_TRUE, NOT_APPLICABLE, Compiled, compile_pack
+from supportable.policy.tables.free_phases import level_after_failure
 from supportable.policy.tables.moves import CompatibilityRule
 from supportable.verdict.deciding import candidate_values
 
@@ -39,7 +40,7 @@ class Requirement(NamedTuple):
     @property
     def level(self) -> Level:
         """The level that remains if it fails."""
-        return self.pack.tier(self.clause.caps or "").level
+        return level_after_failure(self.clause, self.pack)
 
     @property
     def is_for_some_versions(self) -> bool:
@@ -95,7 +96,7 @@ class _PackIndex:
         for position, clause in enumerate(pack.clauses):
             fields = tuple(fields_read(clause, pack.matrices))
             self.fields.update(dict.fromkeys(fields))
-            if clause.kind == "requirement" and pack.tier(clause.caps or "").level < level:
+            if clause.kind == "requirement" and level_after_failure(clause, pack) < level:
                 self.requirements.append((position, clause, fields))
                 self.requirement_tests.add(clause, pack)
             elif clause.kind == "requirement":

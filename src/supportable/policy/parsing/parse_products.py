@@ -12,6 +12,7 @@ from supportable.policy.parsing.parse_entries import families_of, field_of, fiel
 from supportable.policy.parsing.parse_values import choice_of, flag_of, mapping_or_empty, text_of, text_or_empty, text_pairs_of, texts_of
 from supportable.policy.parsing.shapes import CONDITION, FLAG, NUMBER, PAIRS, TEXT, TEXTS, Keys, required
 from supportable.policy.tables import products
+from supportable.policy.tables.free_phases import FreePhase
 from supportable.policy.tables.platform_values import PlatformValue
 
 CANDIDATES: Keys = {"field": required(TEXT), "when": CONDITION, "values": TEXTS, "families": TEXTS, "rank": NUMBER}
@@ -31,6 +32,7 @@ MINOR_RELEASES: Keys = {
     "editions": PAIRS,
     "stream_rules": PAIRS,
 }
+FREE_PHASE: Keys = dict.fromkeys(FreePhase._fields, required(TEXT))
 IMPOSSIBLE: Keys = {"id": TEXT, "when": required(CONDITION), "unless": CONDITION, "why": TEXT}
 ENDING: Keys = {"says": required(TEXT), "clauses": TEXTS}
 PLATFORM_VALUE: Keys = {"field": required(TEXT), "values": required(TEXTS), "when": CONDITION, "name": TEXT, "replaced_by": TEXT}
@@ -109,6 +111,11 @@ def parse_minor_releases(entry: YamlMapping, problems: Problems) -> products.Min
 def _parse_included_offers(entry: YamlMapping, problems: Problems) -> dict[str, str]:
     pairs = mapping_or_empty(entry, "editions", problems).pairs
     return {str(value_of("nodes.os.edition", key, problems)): str(value_of(OS_EXTENDED_SUPPORT, node, problems)) for key, node in pairs}
+
+
+def parse_free_phase(entry: YamlMapping, problems: Problems) -> FreePhase:
+    """Return one entry of `free_phases`."""
+    return FreePhase(*(text_of(entry, key, problems) for key in FREE_PHASE))
 
 
 def parse_impossible(file: YamlMapping, problems: Problems) -> list[Condition]:

@@ -109,6 +109,7 @@ TABLES: dict[str, _TableFormat | _EntryList] = {
     "layers": _EntryList(parse_products.parse_layer, parse_products.LAYER),
     "makers": _EntryList(parse_products.parse_maker, parse_products.MAKER),
     "minor_releases": _EntryList(parse_products.parse_minor_releases, parse_products.MINOR_RELEASES),
+    "free_phases": _EntryList(parse_products.parse_free_phase, parse_products.FREE_PHASE),
     "endings": _EntryList(parse_products.parse_ending, parse_products.ENDING),
     "impossible": _TableFormat(parse_products.parse_impossible, shapes.entries(parse_products.IMPOSSIBLE)),
     "exports": _EntryList(parse_export, EXPORT),

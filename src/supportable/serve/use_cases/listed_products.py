@@ -13,6 +13,7 @@ from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR_VERSION, 
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
 from supportable.policy.tables.choices import Choice, choices_of
+from supportable.policy.tables.free_phases import name_end_of_support
 from supportable.policy.tables.procedures import numbered_releases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.serve.storage.knowledge import ITEMS_MAX
@@ -99,7 +100,7 @@ def _find_entries(field: str, release: object) -> list[DatedRelease]:
 
 def _is_in_support(entry: DatedRelease, today: str) -> bool:
     # Vendors name their ends differently. Without one that is called "support", the earliest counts.
-    ends = [entry.ends["support"]] if "support" in entry.ends else list(entry.ends.values())
+    ends = [entry.ends[name_end_of_support(entry)]] if "support" in entry.ends else list(entry.ends.values())
     if not ends or entry.out > today:
         return False
     # Each end has all dates that were published for it, and the last one is valid.
