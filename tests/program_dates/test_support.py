@@ -2,9 +2,9 @@
 
 import pytest
 
-from supportable.program_dates.records import ENDED_WITHOUT_DATE, ENDS_WITH_OS, UNPROMISED, Origin, ProgramMatch
+from supportable.program_dates.records import ENDED_WITHOUT_DATE, ENDS_WITH_OS, UNPROMISED, Origin, ProgramMatch, overlaps
 from supportable.program_dates.support import Standing, find_support
-from supportable.program_dates.table import shipped_table
+from supportable.program_dates.table import ProgramTable, shipped_table
 
 pytestmark = pytest.mark.quick
 
@@ -27,19 +27,17 @@ def judge(name, system=WINDOWS, version="", **options):
         ("Tomcat 10", ("which-version", None)),
         ("Tomcat", ("which-version", None)),
         ("PHP 7", ("ended", "2022-11-28")),
-        (".NET Framework 4.6.2", ("supported", "2027-01-12")),
-        (".NET Framework 4.6", ("ended", "2022-04-26")),
         # Between or above the listed cycles, and below them.
-        ("Confluence 7.11.6", ("undated", None)),
-        ("GitLab 19.6.1", ("undated", None)),
+        ("Elasticsearch 8.11.4", ("ended", ENDED_WITHOUT_DATE)),
+        ("GitLab 19.12.1", ("undated", None)),
         ("GitLab 19", ("which-version", None)),
         ("Jenkins 2.100", ("ended", ENDED_WITHOUT_DATE)),
-        ("Jenkins 2.400", ("undated", None)),
+        ("Jenkins 2.400", ("ended", ENDED_WITHOUT_DATE)),
         # Java's vendors.
         ("Java 7", ("ended", "2022-07-31")),
         ("Java 8", ("whose-build", "2022-03-31")),
         ("Oracle JDK 1.8.0_202", ("ended", "2022-03-31")),
-        ("Temurin 8", ("supported", "2030-12-31")),
+        ("Temurin 8", ("supported", "2032-12-31")),
     ],
 )
 def test_on_windows_the_vendors_date_counts(name, expected):
@@ -112,6 +110,41 @@ def test_the_target_of_every_ended_release_is_in_support():
                 cured += 1
 
     assert cured > 500
+
+
+@pytest.mark.parametrize(
+    ("name", "system", "expected"),
+    [
+        (".NET Framework 4.6", "windows-server-2012-r2", ("ended", "2022-04-26")),
+        (".NET Framework 4.6", "windows-server-2016", ("supported", "2027-01-12")),
+        (".NET Framework 4.6.2", WINDOWS, ("supported", "")),
+        (".NET Framework 4.6", "", ("ended", "2022-04-26")),
+        (".NET Framework 3.5", WINDOWS, ("supported", "2029-01-09")),
+    ],
+)
+def test_no_framework_is_older_than_the_one_that_windows_includes(name, system, expected):
+    assert judge(name, system) == expected
+
+
+def test_a_release_between_listed_ones_has_ended_unless_an_earlier_one_is_supported():
+    """Each listed cycle is hidden in turn. Where its neighbours have ended, it must still be known to have."""
+    wrong, ended = [], 0
+    for product, life_cycle in TABLE.life_cycles.items():
+        for hidden in life_cycle.cycles:
+            match = ProgramMatch(TABLE.products[product], hidden.name)
+            others = tuple(cycle for cycle in life_cycle.cycles if cycle != hidden)
+            series = {match.product.read_numbers(cycle.name): "" < cycle.end < DAY for cycle in others}
+            series = {numbers: is_over for numbers, is_over in series.items() if numbers[0] == match.numbers[0]}
+            earlier = [is_over for numbers, is_over in series.items() if numbers < match.numbers]
+            if not earlier or any(overlaps(numbers, match.numbers) for numbers in series) or match.product.builds:
+                continue
+            has_ended = all(earlier) and any(is_over for numbers, is_over in series.items() if numbers > match.numbers)
+            table = ProgramTable([match.product], {product: life_cycle._replace(cycles=others)}, {})
+            ended += has_ended
+            if find_support(table, match, "windows", DAY).standing is not (Standing.ENDED if has_ended else Standing.UNDATED):
+                wrong.append(match.name)
+
+    assert wrong == [] and ended > 400
 
 
 def test_a_release_ends_on_the_day_after_its_last():

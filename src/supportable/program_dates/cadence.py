@@ -41,7 +41,8 @@ def add_doubts(rows: Mapping[Cycle, SourceRow], as_of: str) -> tuple[Cycle, ...]
     """Return the cycles of a product, each with its day of doubt or its late build. `as_of` is the day of the source."""
     releases = {}
     for cycle, row in rows.items():
-        if out := _read_day(row, "releaseDate"):
+        # A long-term release of Jenkins replaces the previous one on the day under `lts`, weeks after it came out.
+        if out := _read_day(row, "lts") or _read_day(row, "releaseDate"):
             releases[cycle] = Release(out, cycle.end, cycle.is_long_term)
     newest = max(rows, key=lambda cycle: numbers_of(cycle.name), default=None)
     cycles = []
@@ -66,8 +67,9 @@ def find_day_of_doubt(release: Release, releases: Sequence[Release], as_of: str)
     # Long-term releases have a cadence of their own.
     same_kind = sorted(other for other in releases if other.is_long_term == release.is_long_term and other.out <= as_of)
     forerunners = [other for other in same_kind if ENDED_WITHOUT_DATE < other.end < as_of][-_RECENT:]
-    if len(forerunners) < _FEWEST_FORERUNNERS or release not in same_kind:
-        return None
+    displaced = [other for other in forerunners if any(abs(days_between(other.end, later.out)) <= _SAME_WEEK for later in releases)]
+    if len(displaced) < _FEWEST_FORERUNNERS or release not in same_kind:
+        return None  # The product ends its releases by the calendar, and announces that.
     starts = [other.out for other in same_kind]
     usual_successors = round(median(_count_successors(other, starts, until=add_days(other.end, _SAME_WEEK)) for other in forerunners))
     if not usual_successors:

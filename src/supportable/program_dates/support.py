@@ -43,6 +43,11 @@ class Standing(StrEnum):
     """The name covers cycles that disagree, or has no version."""
     UNDATED = "undated"
 
+    @property
+    def is_doubted(self) -> bool:
+        """Whether the date itself is in doubt, so that no better name would settle it."""
+        return self in (Standing.MAY_HAVE_ENDED, Standing.STILL_BUILT)
+
 
 class EndOfSupport(NamedTuple):
     """One maintainer's end of a release, and the source of that date."""

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from supportable.answer.answer import Answer, PolicyDataAge
 from supportable.answer.judgement import Judgement, make_judgement
+from supportable.answer.life_cycle.open_ends import list_days_of_doubt
 from supportable.answer.make import answer_of
 from supportable.answer.programs.end_days import list_end_days
 from supportable.evidence.read import Reading
@@ -119,7 +120,7 @@ class AnswerTimeline:
     @cached_property
     def _change_days(self) -> set[str]:
         """The days on which the answer may change, and today."""
-        days = {self.scope.as_of, *waiver_days(self.reading.waivers), *list_expiry_days(self.reading.deployment)}
+        days = {self.scope.as_of, *waiver_days(self.reading.waivers), *list_expiry_days(self.reading.deployment), *list_days_of_doubt()}
         days.update(add_days(day, 1) for day in list_end_days(self.reading.deployment))
         return days.union(*(pack.days for pack in self._relevant_packs)) - {NO_DATE}
 

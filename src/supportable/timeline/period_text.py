@@ -198,9 +198,9 @@ def _describe_ended_problems(period: AnswerPeriod, old_by_text: Mapping[str, Pro
 
 
 def _describe_open_points(answer: Answer) -> list[_News]:
-    """Explain an undecided answer that has no problems: return the points that no rule covers, or else its first question."""
+    """Explain an undecided answer that has no problems: return the ends in doubt and the points without a rule, or its first question."""
     if answer.findings or answer.status not in (OPEN, NOT_COVERED):
         return []
-    if answer.not_covered:
-        return [_News(text) for text in answer.not_covered[:REASONS_SHOWN]]
+    if reasons := (*answer.remarks.doubted_ends, *answer.not_covered):
+        return [_News(text) for text in reasons[:REASONS_SHOWN]]
     return [_News(question.text) for question in answer.questions[:1]]

@@ -20,8 +20,6 @@ from supportable.program_dates.own_dates import is_listed_product
 from supportable.program_dates.records import ENDS_WITH_OS, Origin, ProgramMatch
 from supportable.program_dates.support import ProgramSupport, Standing, find_distro_support, find_support, is_unshipped
 
-_DOUBTED = (Standing.MAY_HAVE_ENDED, Standing.STILL_BUILT)
-
 
 def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str) -> SortedPrograms:
     """Classify the programs by how they are judged on a day."""
@@ -66,7 +64,7 @@ def _has_rules(program: Program) -> bool:
 
 def _add_dating(dating: ProgramDates, classified: SortedPrograms, as_of: str) -> None:
     presence, standing = dating.program.presence, dating.support.standing
-    if standing in _DOUBTED:
+    if standing.is_doubted:
         classified.doubtful.append(dating)
     elif presence is Presence.MENTIONED:
         if standing in (Standing.ENDED, Standing.WHOSE_PACKAGE) or _ends_soon(dating.support, as_of):

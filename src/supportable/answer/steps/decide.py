@@ -19,6 +19,7 @@ from supportable.answer.life_cycle.general_fixes import with_general_fixes
 from supportable.answer.life_cycle.hosts import mark_ends_of_hosts
 from supportable.answer.life_cycle.machines import no_cluster_found
 from supportable.answer.life_cycle.minor_fixes import add_update_fixes, assume_included_stream
+from supportable.answer.life_cycle.open_ends import DoubtedRelease, list_doubted_releases
 from supportable.answer.notes.data_age import find_data_age, join_data_ages
 from supportable.answer.notes.hints import open_question
 from supportable.answer.notes.unknown_edition import name_lifting_edition
@@ -126,10 +127,12 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
     context, evaluated = assessment.context, assessment.evaluated
     status = decide_status(assessment)
     mentions = (*_list_doubtful_programs(assessment), *_judge_mentions(assessment, as_of=as_of))
-    if mentions and status is Status.SUPPORTED:
+    doubted_releases = _list_doubted_releases(assessment)
+    release_doubts = [release.doubt for release in (*doubted_releases, *mentions)]
+    if release_doubts and status is Status.SUPPORTED:
         status = Status.OPEN
     problems = _list_problems(assessment, as_of=as_of)
-    lone_machine = None if mentions else find_lone_machine(assessment, status, problems)
+    lone_machine = None if release_doubts else find_lone_machine(assessment, status, problems)
     caveats = find_caveats(assessment, status, problems, lone_machine, as_of=as_of)
 
     # Evidence may only suggest the operating system, as the version of a package does.
@@ -144,6 +147,8 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
     may_skip_rows = not needs_rows and status is Status.NOT_SUPPORTED
     skips_own_rows = may_skip_rows and any(failure.outcome.gives_end_date for failure in assessment.evaluated_with_programs.decisive)
     stack = _list_rows(() if skips_own_rows else assessment.statuses.stack, assessment, problems, mentions)
+    for release in doubted_releases:
+        stack = tuple(row._replace(status=RowStatus.OPEN, issuer="") if release.has_row(row) else row for row in stack)
     gaps = assessment.statuses.gaps if status is Status.NOT_COVERED else ()
     deadlines = () if needs_action(status, problems) else assessment.list_deadlines(as_of)
 
@@ -152,7 +157,7 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
     assumed_updates = tuple(assume_included_stream(context, as_of=as_of)) if is_in_support else ()
 
     typed_words = review_typed_words(assessment, status)
-    if mentions:
+    if release_doubts:
         typed_words = typed_words._replace(acceptable=())  # Accepting something would not lead to a verdict.
     # The maker of a component, such as a backup agent, does not support the system.
     supporting_issuers = {row.issuer for row in stack if row.layer is not Layer.COMPONENT}
@@ -183,10 +188,19 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
         unchecked=list_unchecked_products(assessment) if status is Status.NOT_COVERED else (),
         newer=evaluated.newer,
         missing_evidence=evaluated.missing_evidence,
-        doubts=(*(mention.doubt for mention in mentions), *(doubt.record for doubt in assessment.doubts)),
+        doubts=(*release_doubts, *(doubt.record for doubt in assessment.doubts)),
         typed_words=typed_words,
-        is_otherwise_supported=not mentions and _is_supported_apart_from(typed_words.undated_software, assessment, as_of=as_of),
+        is_otherwise_supported=not release_doubts and _is_supported_apart_from(typed_words.undated_software, assessment, as_of=as_of),
     )
+
+
+def _list_doubted_releases(assessment: RuleEvaluation) -> tuple[DoubtedRelease, ...]:
+    """Return the releases of packs that may have ended. For a distribution's package, the vendor's dates do not count."""
+    doubted: list[DoubtedRelease] = []
+    for part in (assessment, *(program.assessment for program in assessment.ruled_programs)):
+        known = part.context.known.without([WORKLOAD_RELEASE]) if part.normalised.main_package else part.context.known
+        doubted += list_doubted_releases(known, part.context.as_of)
+    return tuple(dict.fromkeys(doubted))
 
 
 def _list_doubtful_programs(assessment: RuleEvaluation) -> tuple[DoubtfulProgram, ...]:

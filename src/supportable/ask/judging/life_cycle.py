@@ -19,6 +19,7 @@ from supportable.answer.headline_subjects import LifeCycle, Phase
 from supportable.answer.life_cycle import dated_tables
 from supportable.answer.life_cycle.end_dates import EndDate, find_first_rule_end
 from supportable.answer.life_cycle.minor_fixes import choose_update
+from supportable.answer.life_cycle.open_ends import list_doubted_releases
 from supportable.answer.life_cycle.phases import find_dated_releases, list_phases, list_streams
 from supportable.answer.life_cycle.stream_ends import make_stream_end
 from supportable.answer.life_cycle.streams import UpdateStreams, find_streams
@@ -87,6 +88,8 @@ def decide_life_cycle(deployment: Deployment, question: str, engine: QuestionEng
     judgement = engine.judge(deployment)
     assessment = engine.assess(judgement)
     full_decision = add_details(decide(assessment, as_of=judgement.as_of), assessment, judgement)
+    if any(list_doubted_releases(assessment.context.known, judgement.as_of)):
+        return _without_system(full_decision)
     rules = _find_life_cycles(assessment)
     unjudged_topics = set(topics_of(deployment)).difference(*(rule.fields for rule in rules))
     has_unclear_words = full_decision.doubts or full_decision.typed_words.not_understood
@@ -134,6 +137,8 @@ def decide_lone_program(deployment: Deployment, engine: QuestionEngine) -> Decis
         vendor_packages = [program._replace(name=f"{program.name} (vendor's package)") for program in deployment.programs]
         assessment = engine.assess(engine.judge(deployment.with_programs(vendor_packages)))
         condition = "; a Linux distribution may maintain its own package for longer"
+    if any(dating.support.standing.is_doubted for dating in assessment.sorted_programs.doubtful):
+        return _without_system(decide(assessment, as_of=judgement.as_of))
     if not assessment.dated_programs:
         return None
     program, full_decision = assessment.dated_programs[0], decide(assessment, as_of=judgement.as_of)
@@ -147,6 +152,11 @@ def decide_lone_program(deployment: Deployment, engine: QuestionEngine) -> Decis
     if program.has_ended:
         return decision
     return decision._replace(status=SUPPORTED, supporting=program.issuers, expiry=next(iter(full_decision.ends), None))
+
+
+def _without_system(decision: Decision) -> Decision:
+    """Return the decision on a release whose date is in doubt. No fact about the system would settle that."""
+    return decision._replace(questions=(), assumed=(), gaps=())
 
 
 def _find_lone_release(deployment: Deployment, allowed: tuple[str, ...]) -> ParsedPhrase | None:

@@ -176,8 +176,8 @@ cisco-ios-xe:
   source: https://endoflife.date/cisco-ios-xe
   as_of: 2027-01-02
   cycles:
-    26.2: open lts doubted-from=2029-08-27
-    26.1: open lts doubted-from=2028-08-28
+    26.2: open lts
+    26.1: open lts
     17.18: 2029-09-30 lts
     17.17: 2026-07-30
     17.16: 2026-01-13
@@ -668,8 +668,8 @@ ibm-mq:
   source: https://endoflife.date/ibm-mq
   as_of: 2027-01-02
   cycles:
-    10.0: open doubted-from=2030-06-11
-    9.4: open doubted-from=2028-06-13
+    10.0: open
+    9.4: open
     9.3: 2027-09-30 2031-09-30
     9.2: 2025-09-30 2029-09-30
     9.1: 2023-09-30 2027-09-30
@@ -727,7 +727,7 @@ jira-software:
   source: https://endoflife.date/jira-software
   as_of: 2027-01-02
   cycles:
-    12.0: open doubted-from=2028-03-12
+    12.0: open
     11.3: 2028-03-31 lts
     11.2: 2027-11-06
     11.1: 2027-09-24
@@ -1298,7 +1298,7 @@ proxmox-backup-server:
   source: https://endoflife.date/proxmox-backup-server
   as_of: 2027-01-02
   cycles:
-    4: open doubted-from=2027-07-22
+    4: open
     3: 2026-08-31
     2: 2024-07-31
     1: 2022-09-30
@@ -1478,8 +1478,8 @@ tomcat:
   source: https://endoflife.date/tomcat
   as_of: 2027-01-02
   cycles:
-    11.0: open doubted-from=2030-11-04
-    10.1: open doubted-from=2028-10-24
+    11.0: open
+    10.1: open
     10.0: 2022-10-31
     9.0: 2027-03-31
     8.5: 2024-03-31
@@ -1519,7 +1519,7 @@ veeam-one:
   source: https://endoflife.date/veeam-one
   as_of: 2027-01-02
   cycles:
-    13: open doubted-from=2029-08-13
+    13: open
     12: 2027-02-01
     11: 2024-02-01
     10: 2023-02-01

@@ -18,6 +18,7 @@ from typing import NamedTuple
 from supportable.answer import groups
 from supportable.answer.age import stale_from
 from supportable.answer.groups import GRACE_SOON_DAYS
+from supportable.answer.life_cycle.open_ends import list_days_of_doubt
 from supportable.answer.output.headline import SOON_DAYS
 from supportable.answer.programs.end_days import list_all_end_days, list_end_days
 from supportable.evidence.read import Reading
@@ -186,7 +187,7 @@ class DueDates:
                 self._tables.append(dated)
                 # Notes and fixes change after a planned end, before the row expires.
                 common_dates.update(add_days(row.planned_end, 1) for row in dated.matrix.rows if row.planned_end)
-        self._common_dates = sorted(common_dates)
+        self._common_dates = sorted(common_dates | list_days_of_doubt())
         self._dates_of_programs = sorted(_list_program_due_days(list_all_end_days()))
         self._conditions = list(self._numbers)
         self._next_change = lru_cache(maxsize=4096)(self._find_change)

@@ -1,5 +1,5 @@
 # Made by `supportable policy import-dates`; import again instead of editing.
-dates_from: {product: ibm-aix, as_of: "2026-08-22"}
+dates_from: {product: "ibm-aix", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 values:
   nodes.os.release:
     - family: ibm-aix
@@ -18,3 +18,4 @@ values:
         - {id: "ibm-aix-7.2.0", row: "7.2.0", out: "2015-12-31", ends: {support: {until: "2018-12-31", published: "2023-06-14"}}}
         - {id: "ibm-aix-7.1", row: "7.1.5", out: "2017-10-31", ends: {support: {until: "2023-04-30", published: "2023-06-14"}}}
         - {id: "ibm-aix-6.1", row: "6.1.9", out: "2013-11-30", ends: {support: {until: "2017-04-30", published: "2023-06-14"}}}
+        - {id: "ibm-aix-7.3.5", row: "7.3.5", out: "2026-12-04", ends: {support: "2029-12-31"}}

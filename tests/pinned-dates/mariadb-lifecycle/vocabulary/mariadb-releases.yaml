@@ -1,5 +1,5 @@
 # Made by `supportable policy import-dates`; import again instead of editing.
-dates_from: {product: mariadb, as_of: "2026-08-22"}
+dates_from: {product: "mariadb", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 values:
   workload.release:
     - family: mariadb
@@ -31,3 +31,5 @@ values:
         - {id: "mariadb-10.1", row: "10.1", out: "2015-10-17", ends: {support: {until: "2020-10-17", published: "2019-05-30"}}}
         - {id: "mariadb-10.0", row: "10.0", out: "2014-03-31", ends: {support: {until: "2019-03-31", published: "2019-05-30"}}}
         - {id: "mariadb-5.5", row: "5.5", out: "2012-04-11", ends: {support: {until: "2020-04-11", published: "2019-05-30"}}}
+        - {id: "mariadb-13.0", row: "13.0", out: "2026-09-15", short_term: true, ends: {support: "2026-12-31"}}
+        - {id: "mariadb-13.1", row: "13.1", out: "2026-11-21", short_term: true, ends: {support: "2027-03-31"}}

@@ -137,7 +137,7 @@ builds:
       - {build: "14.3.513", update: "SP3 RU32", out: "2021-03-02"}
   - product: exchange-server
     release: "2013"
-    as_of: "2026-08-22"
+    as_of: "2027-01-02"
     rows:
       - {build: "15.0.516.32", update: "RTM", out: "2012-12-03"}
       - {build: "15.0.620.29", update: "CU1", out: "2013-04-02"}
@@ -362,7 +362,7 @@ builds:
       - {build: "15.2.1748.49", update: "CU15 Aug26SU", out: "2026-08-11"}
   - product: exchange-server
     release: "subscription-edition"
-    as_of: "2026-08-22"
+    as_of: "2027-01-02"
     rows:
       - {build: "15.2.2562.17", update: "RTM", out: "2025-07-01"}
       - {build: "15.2.2562.20", update: "RTM Aug25SU", out: "2025-08-12"}
@@ -374,3 +374,4 @@ builds:
       - {build: "15.2.2562.43", update: "RTM Jun26SU", out: "2026-06-09"}
       - {build: "15.2.2562.45", update: "RTM Jul26SU", out: "2026-07-14"}
       - {build: "15.2.2562.46", update: "RTM Aug26SU", out: "2026-08-11"}
+      - {build: "15.2.2956.6", update: "CU1 SU2", out: "2026-12-10"}

@@ -1,6 +1,6 @@
 # The dates of each release and update of Exchange. `support` is the end of Extended support.
 
-dates_from: {product: msexchange, as_of: "2026-08-22"}
+dates_from: {product: "msexchange", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 
 values:
   workload.release:

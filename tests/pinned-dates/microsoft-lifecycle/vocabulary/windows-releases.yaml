@@ -2,7 +2,7 @@
 # Builds: endoflife.date, products/windows-server.md. 3790 is both 2003 and 2003 R2, and stands for neither.
 # Functional levels: learn.microsoft.com, Cluster OS Rolling Upgrade.
 
-dates_from: {product: windows-server, as_of: "2026-08-22"}
+dates_from: {product: "windows-server", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 
 values:
   nodes.os.release:

@@ -662,7 +662,7 @@ builds:
       - {build: "13.0.7095", update: "SP3 + patch", out: "2026-07-14", branch: "Azure Connect pack"}
   - product: sql-server
     release: "sql-server-2017"
-    as_of: "2026-08-22"
+    as_of: "2027-01-02"
     rows:
       - {build: "14.0.1000", update: "RTM", out: "2017-09-29"}
       - {build: "14.0.2000", update: "RTM + patch", out: "2018-01-03", branch: "GDR"}
@@ -684,6 +684,7 @@ builds:
       - {build: "14.0.2105", update: "RTM + patch", out: "2026-04-14", branch: "GDR"}
       - {build: "14.0.2110", update: "RTM + patch", out: "2026-05-12", branch: "GDR"}
       - {build: "14.0.2120", update: "RTM + patch", out: "2026-07-14", branch: "GDR"}
+      - {build: "14.0.2160", update: "RTM + patch", branch: "GDR"}
       - {build: "14.0.3006", update: "CU1", out: "2017-10-24"}
       - {build: "14.0.3008", update: "CU2", out: "2017-11-28"}
       - {build: "14.0.3015", update: "CU3", out: "2018-01-04"}
@@ -737,9 +738,10 @@ builds:
       - {build: "14.0.3525", update: "CU31 + patch", out: "2026-04-14"}
       - {build: "14.0.3530", update: "CU31 + patch", out: "2026-05-12"}
       - {build: "14.0.3540", update: "CU31 + GDR", out: "2026-07-14"}
+      - {build: "14.0.3580", update: "CU31 + GDR", out: "2026-12-08"}
   - product: sql-server
     release: "sql-server-2019"
-    as_of: "2026-08-22"
+    as_of: "2027-01-02"
     rows:
       - {build: "15.0.2000", update: "RTM", out: "2019-11-04"}
       - {build: "15.0.2070", update: "RTM + patch", out: "2019-11-04", branch: "GDR"}
@@ -761,6 +763,7 @@ builds:
       - {build: "15.0.2165", update: "RTM + patch", out: "2026-04-14", branch: "GDR"}
       - {build: "15.0.2170", update: "RTM + patch", out: "2026-05-12", branch: "GDR"}
       - {build: "15.0.2180", update: "RTM + patch", out: "2026-07-14", branch: "GDR"}
+      - {build: "15.0.2220", update: "RTM + patch", branch: "GDR"}
       - {build: "15.0.4003", update: "CU1", out: "2020-01-07"}
       - {build: "15.0.4013", update: "CU2", out: "2020-02-13"}
       - {build: "15.0.4023", update: "CU3", out: "2020-03-12"}
@@ -810,9 +813,10 @@ builds:
       - {build: "15.0.4465", update: "CU32 + patch", out: "2026-04-14"}
       - {build: "15.0.4470", update: "CU32 + patch", out: "2026-05-12"}
       - {build: "15.0.4480", update: "CU32 + GDR", out: "2026-07-14"}
+      - {build: "15.0.4520", update: "CU32 + GDR", out: "2026-12-08"}
   - product: sql-server
     release: "sql-server-2022"
-    as_of: "2026-08-22"
+    as_of: "2027-01-02"
     rows:
       - {build: "16.0.1000", update: "RTM", out: "2022-11-16"}
       - {build: "16.0.1050", update: "RTM + patch", out: "2023-02-14", branch: "GDR"}
@@ -832,6 +836,7 @@ builds:
       - {build: "16.0.1175", update: "RTM + patch", out: "2026-04-14", branch: "GDR"}
       - {build: "16.0.1180", update: "RTM + patch", out: "2026-05-12", branch: "GDR"}
       - {build: "16.0.1190", update: "RTM + patch", out: "2026-07-14", branch: "GDR"}
+      - {build: "16.0.1230", update: "RTM + patch", branch: "GDR"}
       - {build: "16.0.4003", update: "CU1", out: "2023-02-16"}
       - {build: "16.0.4015", update: "CU2", out: "2023-03-15"}
       - {build: "16.0.4025", update: "CU3", out: "2023-04-13"}
@@ -875,9 +880,10 @@ builds:
       - {build: "16.0.4255", update: "CU25", out: "2026-05-20"}
       - {build: "16.0.4262", update: "CU25 + patch", out: "2026-07-14"}
       - {build: "16.0.4265", update: "CU26", out: "2026-07-16"}
+      - {build: "16.0.4335", update: "CU28 + GDR", out: "2026-12-08"}
   - product: sql-server
     release: "sql-server-2025"
-    as_of: "2026-08-22"
+    as_of: "2027-01-02"
     rows:
       - {build: "17.0.1000", update: "RTM", out: "2025-11-18"}
       - {build: "17.0.1050", update: "RTM + patch", out: "2026-01-13", branch: "GDR"}
@@ -885,6 +891,7 @@ builds:
       - {build: "17.0.1110", update: "RTM + patch", out: "2026-04-14", branch: "GDR"}
       - {build: "17.0.1115", update: "RTM + patch", out: "2026-05-12", branch: "GDR"}
       - {build: "17.0.1125", update: "RTM + patch", out: "2026-07-14", branch: "GDR"}
+      - {build: "17.0.1165", update: "RTM + patch", branch: "GDR"}
       - {build: "17.0.4005", update: "CU1"}
       - {build: "17.0.4006", update: "CU1", out: "2026-01-29"}
       - {build: "17.0.4015", update: "CU2", out: "2026-02-12"}
@@ -898,3 +905,4 @@ builds:
       - {build: "17.0.4060", update: "CU6 + patch", out: "2026-07-14"}
       - {build: "17.0.4065", update: "CU7", out: "2026-07-16"}
       - {build: "17.0.4075", update: "CU8", out: "2026-08-13"}
+      - {build: "17.0.5075", update: "CU11 + GDR", out: "2026-12-08"}

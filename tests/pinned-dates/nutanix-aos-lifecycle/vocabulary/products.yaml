@@ -4,7 +4,7 @@ release_fields:
   - field: nodes.nutanix_aos_version
     name: Nutanix AOS
 
-dates_from: {product: nutanix-aos, as_of: "2026-08-22"}
+dates_from: {product: "nutanix-aos", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 
 numbered_releases:
   - field: nodes.nutanix_aos_version
@@ -27,8 +27,7 @@ numbered_releases:
          ends: {support: "2026-12-31", maintenance: "2026-03-31"}}
       - {release: "7.3", with: {nodes.nutanix_aos_version: {below: "7.4"}}, out: "2025-06-24",
          ends: {support: "2027-06-30", maintenance: "2026-09-30"}}
-      - {release: "7.5", with: {nodes.nutanix_aos_version: {below: "7.6"}}, out: "2025-12-08",
-         ends: {support: "2027-12-31", maintenance: "2027-03-31"}}
+      - {release: "7.5", with: {nodes.nutanix_aos_version: {below: "7.6"}}, out: "2025-12-08", ends: {support: [{until: "2027-12-31"}, {until: "2028-06-30", published: "2027-01-02"}], maintenance: [{until: "2027-03-31"}, {until: "2027-09-30", published: "2027-01-02"}]}}
       - {release: "7.6", with: {nodes.nutanix_aos_version: {below: "7.7"}}, out: "2026-07-27",
          ends: {support: "2028-07-31", maintenance: "2027-10-31"}}
 

@@ -1,5 +1,5 @@
 # Made by `supportable policy import-dates`; import again instead of editing.
-dates_from: {product: opensuse, as_of: "2026-08-22"}
+dates_from: {product: "opensuse", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 values:
   nodes.os.release:
     - family: opensuse
@@ -26,3 +26,4 @@ values:
         - {id: "opensuse-11.2", row: "11.2", out: "2009-11-12", ends: {support: {until: "2011-05-12", published: "2021-07-15"}}}
         - {id: "opensuse-11.1", row: "11.1", out: "2008-12-18", ends: {support: {until: "2011-01-14", published: "2021-07-15"}}}
         - {id: "opensuse-11.0", row: "11.0", out: "2008-06-19", ends: {support: {until: "2010-07-26", published: "2021-07-15"}}}
+        - {id: "opensuse-16.1", row: "16.1", out: "2026-11-03", ends: {support: "2028-11-30"}}

@@ -1,5 +1,5 @@
 # Made by `supportable policy import-dates`; import again instead of editing.
-dates_from: {product: oracle-database, as_of: "2026-08-22"}
+dates_from: {product: "oracle-database", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 values:
   workload.release:
     - family: oracle-database

@@ -1,6 +1,6 @@
 # Product details that the answer and the tools need.
 
-dates_from: {product: proxmox-ve, as_of: "2026-08-22"}
+dates_from: {product: "proxmox-ve", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 
 numbered_releases:
   - field: nodes.hypervisor_version

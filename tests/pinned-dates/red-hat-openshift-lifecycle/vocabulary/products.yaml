@@ -1,6 +1,6 @@
 # Product details that the answer and the tools need.
 
-dates_from: {product: red-hat-openshift, as_of: "2026-08-22"}
+dates_from: {product: "red-hat-openshift", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 
 numbered_releases:
   - field: nodes.hypervisor_version
@@ -24,5 +24,6 @@ numbered_releases:
       - {release: "4.18", with: {nodes.hypervisor_version: {below: "4.19"}}, out: "2025-02-25", ends: {support: "2026-08-25"}}
       - {release: "4.19", with: {nodes.hypervisor_version: {below: "4.20"}}, out: "2025-06-17", ends: {support: "2026-12-17"}}
       - {release: "4.20", with: {nodes.hypervisor_version: {below: "4.21"}}, out: "2025-10-21", ends: {support: "2027-04-21"}}
-      - {release: "4.21", with: {nodes.hypervisor_version: {below: "4.22"}}, out: "2025-10-21", ends: {support: "2027-08-03"}}
+      - {release: "4.21", with: {nodes.hypervisor_version: {below: "4.22"}}, out: "2026-02-03", ends: {support: "2027-08-03"}}
       - {release: "4.22", with: {nodes.hypervisor_version: {below: "4.23"}}, out: "2026-06-09", ends: {support: "2027-12-31"}}
+      - {release: "5.0", with: {nodes.hypervisor_version: {below: "5.1"}}, out: "2026-11-03", ends: {support: "2028-11-30"}}

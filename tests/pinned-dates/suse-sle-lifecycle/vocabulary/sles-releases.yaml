@@ -1,11 +1,11 @@
 # Made by `supportable policy import-dates`; import again instead of editing.
-dates_from: {product: sles, as_of: "2026-08-22", revision: "and for 16.1 from openSUSE's announcement and the periods of SUSE's lifecycle guide"}
+dates_from: {product: "sles", as_of: "2027-01-02T00:05:48+00:00", revision: "commit d57e334d36b2 of 2027-01-02"}
 values:
   nodes.os.release:
     - family: sles
       document: endoflife-sles
       releases:
-        - {id: "sles-16", row: "16.1", with: {nodes.os.service_pack: 1}, out: "2026-11-03", ends: {support: {until: "2028-11-30", published: "2026-11-03"}, extended: {until: "2031-11-30", published: "2026-11-03"}}}
+        - {id: "sles-16", row: "16.1", with: {nodes.os.service_pack: "1"}, out: "2026-11-10", ends: {support: {until: "2028-11-30", published: "2026-11-03"}, extended: {until: "2031-11-30", published: "2026-11-03"}}}
         - {id: "sles-16", row: "16.0", with: {nodes.os.service_pack: 0}, out: "2025-11-04", ends: {support: {until: "2027-11-30", published: "2026-02-27"}, extended: {until: "2030-11-30", published: "2026-02-27"}}}
         - {id: "sles-15", row: "15.7", with: {nodes.os.service_pack: 7}, out: "2025-06-17", ends: {support: {until: "2031-07-31", published: "2025-07-05"}, extended: {until: "2034-07-31", published: "2025-07-05"}}}
         - {id: "sles-15", row: "15.6", with: {nodes.os.service_pack: 6}, out: "2024-06-26", ends: {support: {until: "2025-12-31", published: "2025-09-19"}, extended: {until: "2028-12-31", published: "2025-09-19"}}}
