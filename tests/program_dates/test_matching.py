@@ -119,7 +119,7 @@ def test_every_name_finds_its_product_with_every_cycle_and_no_other_word():
         product = TABLE.products[product_id]
         for cycle in life_cycle.cycles:
             match = TABLE.match(f"{product.title} {cycle.name}")
-            support = match and find_support(TABLE, match, "windows-server-2022", "2027-01-05")
+            support = match and find_support(TABLE, match, "windows-server-2008", "2027-01-05")
             if not support or (support.release, support.end.day) != (f"{product.title} {cycle.name}", cycle.end):
                 wrong.append(f"{product.title} {cycle.name}")
         version = life_cycle.cycles[0].name
@@ -211,7 +211,10 @@ def test_a_catch_all_row_and_a_variant_are_no_cycles():
         {"releaseCycle": "1.651", "eol": True, "eoes": True},
     ]
 
-    assert read_cycles(TABLE.products["jenkins"], releases) == (Cycle("2.346", "2022-09-07", "", True), Cycle("1.651", ENDED_WITHOUT_DATE))
+    assert read_cycles(TABLE.products["jenkins"], releases, "2027-01-02") == (
+        Cycle("2.346", "2022-09-07", "", True),
+        Cycle("1.651", ENDED_WITHOUT_DATE),
+    )
 
 
 def test_renewing_never_removes_a_cycle():

@@ -79,7 +79,8 @@ def describe_stale_dates(dates_as_of: str) -> str:
 
 def describe_open_end(release: str, dates_as_of: str) -> str:
     """Say why a release without an announced end may have ended."""
-    return f"On {day_in_words(dates_as_of)}, no end was announced for {release}, but earlier releases ended when newer ones came out."
+    when = f"on {day_in_words(dates_as_of)}" if dates_as_of else "when its dates were imported"
+    return f"{release} had no announced end {when}, but earlier releases ended when newer ones came out."
 
 
 def age_warnings(as_of: str, renewable_as_of: str | None = None) -> list[str]:

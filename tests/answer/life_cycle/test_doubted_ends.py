@@ -40,7 +40,8 @@ def test_the_group_in_a_file(system, software, day, group):
 @pytest.mark.system("starts a fleet for each case")
 @pytest.mark.parametrize(("system", "software", "day", "group"), CASES)
 def test_the_group_in_a_scanners_list(system, software, day, group, tmp_path):
-    rows = [("Hostname", "OS", "DisplayName", "Publisher"), *(("app1", system, name, "") for name in (*software, "7-Zip 24.09"))]
+    rows = [("AssetName", "OS", "Software", "Version", "Publisher")]
+    rows += [("app1", system, *name.rsplit(" ", 1), "Acme") for name in (*software, "7-Zip 24.09", "Notepad++ 8.7")]
     with (tmp_path / "scan.csv").open("w", newline="") as file:
         csv.writer(file).writerows(rows)
     done = this_process("fleet", "check", "scan.csv", "--as-of", day, "--known", "2027-01-05", "--answers", "out.csv", cwd=tmp_path)
@@ -65,8 +66,8 @@ def test_the_timeline_says_when_a_doubt_begins(tmp_path):
     assert "Kafka 4.2" in later
 
 
-@pytest.mark.parametrize(("file", "group"), [("wombat.md", "unknown"), ("own.csv", "fine")])
-def test_an_imported_open_end_is_doubted_but_never_a_users_own_none(file, group, tmp_path):
+@pytest.mark.parametrize(("file", "is_doubted"), [("wombat.md", True), ("own.csv", False)])
+def test_an_imported_open_end_is_doubted_but_never_a_users_own_none(file, is_doubted, tmp_path):
     starts = ["2025-01-01", "2025-07-01", "2026-01-01", "2026-07-01"]
     dates = zip(starts, [*starts[1:], "false"], strict=True)
     releases = "".join(f'  - {{releaseCycle: "1.{number}", releaseDate: {out}, eol: {end}}}\n' for number, (out, end) in enumerate(dates))
@@ -74,13 +75,14 @@ def test_an_imported_open_end_is_doubted_but_never_a_users_own_none(file, group,
     (tmp_path / "own.csv").write_text("Product,Version,End of support\nWombatDB,1.2,2026-07-01\nWombatDB,1.3,none\n")
     this_process("policy", "import-dates", file, "--published", "2026-08-01", "-o", "dates", cwd=tmp_path)
     deployment = {"os": WINDOWS, "software": ["WombatDB 1.3"], "cluster": "none"}
+    answer = Advisor(packs=[tmp_path / "dates"]).check(deployment, as_of="2027-01-05").answer
 
-    assert Advisor(packs=[tmp_path / "dates"]).check(deployment, as_of="2027-01-05").answer.group == group
+    assert [row.status for row in answer.stack if "WombatDB" in row.product] == ["open" if is_doubted else "supported"]
 
 
 def test_debian_under_lts_is_supported_with_a_warning_and_keeps_its_strict_tier():
     result = check("Debian 12", ["PostgreSQL 17"], "2027-01-08")
-    [verdict] = (verdict for verdict in result.verdicts if verdict.issuer == "debian")
+    [verdict] = (verdict for verdict in result.judgement.verdicts if verdict.issuer == "debian")
 
     assert (result.answer.status, result.answer.until, result.answer.findings) == ("supported", "2028-06-30", ())
     assert any("11 July 2026" in warning for warning in result.answer.list_remarks.warnings)

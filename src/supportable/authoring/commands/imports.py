@@ -46,13 +46,13 @@ def import_dates(paths: Sequence[Path], folder: Path, retrieved: str, published:
         # The releases of a new life cycle would otherwise load only beside the `pack.yaml` that is yet to be written.
         if files := read_waiting_vocabulary(folder):
             add_stored_vocabularies(files)
-        if inputs := _read_own_inputs(paths):
+        if inputs := _read_own_inputs(paths, published or retrieved):
             return import_own(inputs, folder, ImportDates(retrieved, published, revision))
         life_cycles = _read_life_cycles(paths, retrieved, has_date=published is not None)
         return _import_life_cycles(life_cycles, folder, retrieved, published, revision)
 
 
-def _read_own_inputs(paths: Sequence[Path]) -> OwnInputs | None:
+def _read_own_inputs(paths: Sequence[Path], as_of: str) -> OwnInputs | None:
     """Return the user's tables and further products; `None` if the files have neither. A mistake in a table stops the import."""
     inputs = OwnInputs([], [], [], [], [])
     problems = Problems()
@@ -62,14 +62,14 @@ def _read_own_inputs(paths: Sequence[Path]) -> OwnInputs | None:
             inputs.lists.append(read_table(path, file_problems))
             problems.extend(file_problems)
         else:
-            _add_product_file(path, inputs, file_problems)
+            _add_product_file(path, as_of, inputs, file_problems)
             inputs.unusable.extend(file_problems[:1])
     if problems:
         raise LifeCycleError(problems)
     return inputs if inputs.lists or inputs.programs else None
 
 
-def _add_product_file(path: Path, inputs: OwnInputs, problems: Problems) -> None:
+def _add_product_file(path: Path, as_of: str, inputs: OwnInputs, problems: Problems) -> None:
     tree = read_tree(path, problems)
     if tree is None or problems:
         return
@@ -79,7 +79,7 @@ def _add_product_file(path: Path, inputs: OwnInputs, problems: Problems) -> None
     elif product_file is None or not product_file.name:
         problems.add("this is not an endoflife.date product", tree.place)
     else:
-        program, skipped_cycles = read_product(product_file, path.name, problems)
+        program, skipped_cycles = read_product(product_file, path.name, problems, as_of)
         if any(program.product.id == earlier.product.id for earlier in inputs.programs):
             raise UsageError(f"two files describe the product `{program.product.title}`", hint="specify only one of them")
         if not problems:

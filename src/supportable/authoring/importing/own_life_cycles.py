@@ -41,8 +41,11 @@ def is_own_product(product_file: ProductFile) -> bool:
     return bool(product_file.name) and product_file.name not in DATED_PRODUCTS and not is_built_in(_name_product(product_file))
 
 
-def read_product(product_file: ProductFile, file: str, problems: Problems) -> tuple[OwnDates, list[SkippedCycle]]:
-    """Return the names and cycles of a product, and the cycles that cannot be used. The file's mistakes are added to `problems`."""
+def read_product(product_file: ProductFile, file: str, problems: Problems, as_of: str | None = None) -> tuple[OwnDates, list[SkippedCycle]]:
+    """Return the names and cycles of a product, and the cycles that cannot be used. The file's mistakes are added to `problems`.
+
+    `as_of` is the day from which the product's cadence is projected, unless the file has a date of its own.
+    """
     source = OwnFile(on_one_line(file), product_file.published or "")
     cycles: dict[str, Cycle] = {}
     rows: dict[Cycle, SourceRow] = {}
@@ -61,8 +64,8 @@ def read_product(product_file: ProductFile, file: str, problems: Problems) -> tu
         problems.add(NO_END_GIVEN, product_file.place, "write `eol` for each release")
     elif not parse_name(title).words:
         problems.add(f"`{title}` cannot be the name of a product", product_file.place, "write its name under `title`")
-    # A cadence can be projected only from the day on which the file was current.
-    dated_cycles = add_doubts(rows, source.as_of) if source.as_of else tuple(rows)
+    as_of = product_file.published or as_of
+    dated_cycles = add_doubts(rows, as_of) if as_of else tuple(rows)
     return OwnDates(_describe_product(product_file, title), dated_cycles), skipped_cycles
 
 
