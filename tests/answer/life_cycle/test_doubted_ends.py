@@ -40,14 +40,15 @@ def test_the_group_in_a_file(system, software, day, group):
 @pytest.mark.system("starts a fleet for each case")
 @pytest.mark.parametrize(("system", "software", "day", "group"), CASES)
 def test_the_group_in_a_scanners_list(system, software, day, group, tmp_path):
-    rows = [("AssetName", "OS", "Software", "Version", "Publisher")]
-    rows += [("app1", system, *name.rsplit(" ", 1), "Acme") for name in (*software, "7-Zip 24.09", "Notepad++ 8.7")]
+    rows = [("DeviceName", "OS", "SoftwareName", "SoftwareVersion", "SoftwareVendor")]
+    for host in ("app1", "app2"):
+        rows += [(host, system, *name.rsplit(" ", 1), f"Maker of {name}") for name in (*software, "7-Zip 24.09")]
     with (tmp_path / "scan.csv").open("w", newline="") as file:
         csv.writer(file).writerows(rows)
     done = this_process("fleet", "check", "scan.csv", "--as-of", day, "--known", "2027-01-05", "--answers", "out.csv", cwd=tmp_path)
-    [answer] = csv.DictReader((tmp_path / "out.csv").read_text(encoding="utf-8-sig").splitlines())
+    answers = csv.DictReader((tmp_path / "out.csv").read_text(encoding="utf-8-sig").splitlines())
 
-    assert answer["group"] == group
+    assert [answer["group"] for answer in answers] == [group, group]
     # The count of ended products is computed apart from the answers.
     assert ("has ended on" in " ".join(done.stdout.split())) == (group == "act-now")
 
@@ -86,5 +87,5 @@ def test_debian_under_lts_is_supported_with_a_warning_and_keeps_its_strict_tier(
 
     assert (result.answer.status, result.answer.until, result.answer.findings) == ("supported", "2028-06-30", ())
     assert any("11 July 2026" in warning for warning in result.answer.list_remarks.warnings)
-    assert verdict.best.level.word == "limited"
+    assert verdict.best.word == "limited"
     assert check("Debian 13", ["PostgreSQL 17"], "2027-01-08").answer.list_remarks.warnings == ()
