@@ -59,3 +59,72 @@
 
 # Canonical maintains the packages of "main". Those of "universe" get fixes only with Ubuntu Pro, or from volunteers.
 # Java and Python are from canonical/ubuntu-for-developers-docs; the other versions and their components are as apt prints them in public logs.
+- systems: {ubuntu-22.04: Canonical}
+  source: https://endoflife.date/ubuntu
+  as_of: 2027-01-05
+  lacks: [grafana]
+  ships:
+    mariadb: {10.6: unknown}
+    mysql: {8.0: system}
+    nginx: {1.18: system}
+    nodejs: {12.22: unknown}
+    openjdk: {8: unknown, 11: system, 17: unknown, 18: unknown, 19: unknown, 21: unknown}
+    php: {8.1: system}
+    postfix: {3.6: system}
+    postgresql: {14: system}
+    python: {2.7: unknown, 3.10: system, 3.11: unknown}
+    redis: {6.0: unknown}
+    ruby: {3.0: system}
+    squid: {5: system}
+- systems: {ubuntu-24.04: Canonical}
+  source: https://endoflife.date/ubuntu
+  as_of: 2027-01-05
+  lacks: [grafana]
+  ships:
+    erlang: {25: system}
+    haproxy: {2.8: system}
+    mariadb: {10.11: unknown}
+    mysql: {8.0: system}
+    nginx: {1.24: system}
+    nodejs: {18.19: unknown}
+    openjdk: {8: unknown, 11: unknown, 17: system, 21: system}
+    php: {8.3: system}
+    postfix: {3.8: system}
+    postgresql: {16: system}
+    python: {3.12: system}
+    rabbitmq: {3.12: system}
+    redis: {7.0: unknown}
+    ruby: {3.2: system}
+
+# The versions are from the package index of Debian 12, and from public logs of apt for Debian 13.
+- systems: {debian-12: Debian}
+  source: https://endoflife.date/debian
+  as_of: 2027-01-05
+  lacks: [consul, grafana, mysql]
+  ships:
+    apache-http-server: {2.4: system}
+    docker-engine: {20.10: system}
+    erlang: {25: system}
+    haproxy: {2.6: system}
+    mariadb: {10.11: system}
+    nginx: {1.22: system}
+    nodejs: {18: system}
+    openjdk: {17: system}
+    php: {8.2: system}
+    postfix: {3.7: system}
+    postgresql: {15: system}
+    python: {3.11: system}
+    rabbitmq: {3.10: system}
+    redis: {7.0: system}
+    ruby: {3.1: system}
+    squid: {5: system}
+    tomcat: {10.1: system}
+    zabbix: {6.0: unknown}
+- systems: {debian-13: Debian}
+  source: https://endoflife.date/debian
+  as_of: 2027-01-05
+  ships:
+    mariadb: {11.8: system}
+    nginx: {1.26: system}
+    nodejs: {20: system}
+    python: {3.13: system}

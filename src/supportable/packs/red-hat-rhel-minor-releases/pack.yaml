@@ -2,7 +2,7 @@ pack: red-hat-rhel-minor-releases
 issuer: red-hat
 subject: End dates of fixes for each minor release of Red Hat Enterprise Linux
 life_cycle: true
-revision: "2027-01-03"
+revision: "2027-01-05.1"
 
 tiers:
   - id: gets-fixes
@@ -23,8 +23,8 @@ documents:
   - id: rhel-roadmap
     title: Red Hat Insights, RHEL roadmap
     address: https://github.com/RedHatInsights/digital-roadmap-backend/blob/6fb8796f0884d4a54d972408cb95d4f73a3d7e8e/src/roadmap/data/systems.py
-    revision: commit 6fb8796f0884, data of 2025-09-12
-    current_on: "2026-08-21"
+    revision: commit 6fb8796f0884, data of 2025-09-12, unchanged at 0bab00a11f97
+    current_on: "2026-12-17"
     retrieved: "2026-12-25"
     confidence: code
     note: >-

@@ -1,7 +1,7 @@
 pack: sap-hana-platforms
 issuer: sap
 subject: SAP HANA 2.0 by operating system
-revision: "2027-01-05"
+revision: "2027-01-05.1"
 
 tiers:
   - id: supported
@@ -56,8 +56,8 @@ documents:
     title: Red Hat Insights, RHEL roadmap, last update streams
     author: Red Hat
     address: https://github.com/RedHatInsights/digital-roadmap-backend/blob/6fb8796f0884d4a54d972408cb95d4f73a3d7e8e/src/roadmap/data/systems.py
-    revision: commit 6fb8796f0884, data of 2025-09-12
-    current_on: "2026-08-21"
+    revision: commit 6fb8796f0884, data of 2025-09-12, unchanged at 0bab00a11f97
+    current_on: "2026-12-17"
     retrieved: "2026-12-25"
     confidence: code
     note: Red Hat's dates, for SAP's rule on unmaintained software. It has no dates for Enhanced EUS and Extended Life Cycle Premium.
