@@ -53,7 +53,7 @@ def read_program(name: str, vendor: str, clone: Checkout) -> tuple[ProgramProduc
     if name in in_packs or name in shipped_table().products or shipped_table().has_name(product.title):
         raise SupportableError(f"{product.title} already has dates", hint="`make dates` renews them")
     day = clone.day(commit)
-    cycles = read_cycles(product, entry["releases"])
+    cycles = read_cycles(product, entry["releases"], day)
     if not cycles:
         raise SupportableError(f"no release of {product.title} is a plain number", hint='see "Add a life cycle" in CONTRIBUTING.md')
     # The API knows a product by the address of its page, which is not always the name of its file.
