@@ -3,6 +3,8 @@
 import pytest
 
 from supportable.facts.dates import add_days
+from supportable.policy.folders.installed_dates import PROGRAMS, DateUpdate
+from supportable.policy.folders.installed_programs import read_renewed_programs
 from supportable.program_dates.records import FRESH_DAYS, Origin, ProductCycles, ProgramMatch, ProgramProduct
 from supportable.program_dates.renewing import read_cycles, read_life_cycles, write_life_cycles
 from supportable.program_dates.support import Standing, find_support
@@ -80,3 +82,11 @@ def test_the_newest_release_has_not_ended_while_its_last_build_is_recent():
 
     assert standings == [Standing.SUPPORTED, Standing.STILL_BUILT, Standing.STILL_BUILT, Standing.ENDED]
     assert judge(table, "1.2", "2027-01-02").standing is Standing.ENDED
+
+
+def test_installed_dates_without_doubts_keep_the_shipped_ones():
+    shipped = shipped_table().life_cycles["keycloak"]
+    plain = shipped._replace(cycles=tuple(cycle._replace(doubted_from=None) for cycle in shipped.cycles), as_of=add_days(shipped.as_of, 5))
+    installed = read_renewed_programs([DateUpdate(PROGRAMS, "", {PROGRAMS: write_life_cycles({"keycloak": plain})})])
+
+    assert installed["keycloak"].cycles[0].doubted_from == add_days(plain.as_of, FRESH_DAYS)

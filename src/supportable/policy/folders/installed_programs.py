@@ -5,9 +5,10 @@ Those of a product count until a newer version of supportable ships later ones.
 
 from collections.abc import Iterable
 
+from supportable.facts.dates import add_days
 from supportable.files.cache import cached, fingerprint
 from supportable.policy.folders.installed_dates import PROGRAMS, DateUpdate
-from supportable.program_dates.records import ProductCycles
+from supportable.program_dates.records import FRESH_DAYS, Cycle, ProductCycles
 from supportable.program_dates.table import shipped_table
 
 
@@ -27,5 +28,16 @@ def _renew_shipped(text: str) -> dict[str, ProductCycles]:
     renewed = {}
     for product, life_cycle in read_life_cycles(text).items():
         if product in shipped and life_cycle.as_of >= shipped[product].as_of:
-            renewed[product] = renew(shipped[product], life_cycle)
+            cycles = tuple(_with_shipped_doubts(cycle, shipped[product], life_cycle.as_of) for cycle in life_cycle.cycles)
+            renewed[product] = renew(shipped[product], life_cycle._replace(cycles=cycles))
     return renewed
+
+
+def _with_shipped_doubts(cycle: Cycle, shipped: ProductCycles, as_of: str) -> Cycle:
+    """Return a cycle with the doubts of the shipped one that has the same end. The dates that 0.9.0 installed have none."""
+    same = next((other for other in shipped.cycles if (other.name, other.end) == (cycle.name, cycle.end)), None)
+    if same is None or cycle.doubted_from or cycle.late_build:
+        return cycle
+    is_doubt_ahead = same.doubted_from is not None and same.doubted_from > as_of
+    doubted_from = max(same.doubted_from or "", add_days(as_of, FRESH_DAYS)) if is_doubt_ahead else None
+    return cycle._replace(doubted_from=doubted_from, late_build=same.late_build)

@@ -14,7 +14,7 @@ builds:
       - {build: "6.5.7654.4", update: "SP2 + patch"}
   - product: exchange-server
     release: "2007"
-    as_of: "2026-08-11"
+    as_of: "2026-10-02"
     rows:
       - {build: "8.0.685.25", update: "RTM", out: "2007-03-08"}
       - {build: "8.0.708.3", update: "RU1", out: "2007-04-17"}
@@ -70,7 +70,7 @@ builds:
       - {build: "8.3.517", update: "SP3 RU23", out: "2017-03-21"}
   - product: exchange-server
     release: "2010"
-    as_of: "2026-08-11"
+    as_of: "2026-10-02"
     rows:
       - {build: "14.0.639.21", update: "RTM", out: "2009-11-09"}
       - {build: "14.0.682.1", update: "RU1", out: "2009-12-09"}
@@ -183,7 +183,7 @@ builds:
       - {build: "15.0.1497.48", update: "CU23 Mar23SU", out: "2023-03-14"}
   - product: exchange-server
     release: "2016"
-    as_of: "2026-08-11"
+    as_of: "2026-10-02"
     rows:
       - {build: "15.1.225.42", update: "RTM", out: "2015-10-01"}
       - {build: "15.1.396.30", update: "CU1", out: "2016-03-15"}
@@ -265,9 +265,11 @@ builds:
       - {build: "15.1.2507.69", update: "CU23 Jun26SU", out: "2026-06-09"}
       - {build: "15.1.2507.71", update: "CU23 Jul26SU", out: "2026-07-14"}
       - {build: "15.1.2507.72", update: "CU23 Aug26SU", out: "2026-08-11"}
+      - {build: "15.1.2507.73", update: "CU23 Sep26SU", out: "2026-09-08"}
+      - {build: "15.1.2507.75", update: "CU23 Sep26SUv2", out: "2026-10-02"}
   - product: exchange-server
     release: "2019"
-    as_of: "2026-08-11"
+    as_of: "2026-10-02"
     rows:
       - {build: "15.2.221.12", update: "RTM", out: "2018-10-22"}
       - {build: "15.2.221.18", update: "RTM Mar21SU", out: "2021-03-02"}
@@ -349,6 +351,8 @@ builds:
       - {build: "15.2.1544.41", update: "CU14 Jun26SU", out: "2026-06-09"}
       - {build: "15.2.1544.43", update: "CU14 Jul26SU", out: "2026-07-14"}
       - {build: "15.2.1544.44", update: "CU14 Aug26SU", out: "2026-08-11"}
+      - {build: "15.2.1544.46", update: "CU14 Sep26SU", out: "2026-09-08"}
+      - {build: "15.2.1544.48", update: "CU14 Sep26SUv2", out: "2026-10-02"}
       - {build: "15.2.1748.10", update: "CU15", out: "2025-02-10"}
       - {build: "15.2.1748.24", update: "CU15 Apr25HU", out: "2025-04-18"}
       - {build: "15.2.1748.26", update: "CU15 May25HU", out: "2025-05-29"}
@@ -360,6 +364,8 @@ builds:
       - {build: "15.2.1748.46", update: "CU15 Jun26SU", out: "2026-06-09"}
       - {build: "15.2.1748.48", update: "CU15 Jul26SU", out: "2026-07-14"}
       - {build: "15.2.1748.49", update: "CU15 Aug26SU", out: "2026-08-11"}
+      - {build: "15.2.1748.51", update: "CU15 Sep26SU", out: "2026-09-08"}
+      - {build: "15.2.1748.53", update: "CU15 Sep26SUv2", out: "2026-10-02"}
   - product: exchange-server
     release: "subscription-edition"
     as_of: "2027-01-02"
@@ -374,4 +380,6 @@ builds:
       - {build: "15.2.2562.43", update: "RTM Jun26SU", out: "2026-06-09"}
       - {build: "15.2.2562.45", update: "RTM Jul26SU", out: "2026-07-14"}
       - {build: "15.2.2562.46", update: "RTM Aug26SU", out: "2026-08-11"}
+      - {build: "15.2.2562.49", update: "RTM Sep26SU", out: "2026-09-08"}
+      - {build: "15.2.2562.53", update: "RTM Sep26SUv2", out: "2026-10-02"}
       - {build: "15.2.2956.6", update: "CU1 SU2", out: "2026-12-10"}

@@ -4,7 +4,7 @@
 builds:
   - product: sql-server
     release: "sql-server-2005"
-    as_of: "2026-07-16"
+    as_of: "2026-12-14"
     rows:
       - {build: "9.0.1399", update: "RTM"}
       - {build: "9.0.1406", update: "RTM + patch"}
@@ -187,7 +187,7 @@ builds:
       - {build: "9.0.5324", update: "SP4 CU3 + patch"}
   - product: sql-server
     release: "sql-server-2008"
-    as_of: "2026-07-16"
+    as_of: "2026-12-14"
     rows:
       - {build: "10.0.1600", update: "RTM"}
       - {build: "10.0.1750", update: "RTM + patch", branch: "GDR"}
@@ -230,7 +230,7 @@ builds:
       - {build: "10.0.3798", update: "SP1 CU16 + patch"}
       - {build: "10.0.4000", update: "SP2"}
       - {build: "10.0.4064", update: "SP2 + patch", branch: "GDR"}
-      - {build: "10.0.4067", update: "SP2 + patch", branch: "GDR"}
+      - {build: "10.0.4067", update: "SP2 + patch", out: "2012-10-09", branch: "GDR"}
       - {build: "10.0.4266", update: "SP2 CU1"}
       - {build: "10.0.4272", update: "SP2 CU2"}
       - {build: "10.0.4279", update: "SP2 CU3"}
@@ -242,10 +242,10 @@ builds:
       - {build: "10.0.4330", update: "SP2 CU9"}
       - {build: "10.0.4332", update: "SP2 CU10"}
       - {build: "10.0.4333", update: "SP2 CU11"}
-      - {build: "10.0.4371", update: "SP2 CU11 + patch"}
+      - {build: "10.0.4371", update: "SP2 CU11 + patch", out: "2012-10-09"}
       - {build: "10.0.5416", update: "SP2 CU11 + patch"}
       - {build: "10.0.5500", update: "SP3"}
-      - {build: "10.0.5512", update: "SP3 + patch", branch: "GDR"}
+      - {build: "10.0.5512", update: "SP3 + patch", out: "2012-10-09", branch: "GDR"}
       - {build: "10.0.5520", update: "SP3 + patch", branch: "GDR"}
       - {build: "10.0.5538", update: "SP3 + patch", branch: "GDR"}
       - {build: "10.0.5544", update: "SP3 + patch", branch: "GDR"}
@@ -256,7 +256,7 @@ builds:
       - {build: "10.0.5785", update: "SP3 CU5"}
       - {build: "10.0.5788", update: "SP3 CU6"}
       - {build: "10.0.5794", update: "SP3 CU7"}
-      - {build: "10.0.5826", update: "SP3 CU7 + patch"}
+      - {build: "10.0.5826", update: "SP3 CU7 + patch", out: "2012-10-09"}
       - {build: "10.0.5828", update: "SP3 CU8"}
       - {build: "10.0.5829", update: "SP3 CU9"}
       - {build: "10.0.5835", update: "SP3 CU10"}
@@ -278,11 +278,11 @@ builds:
       - {build: "10.0.6535", update: "SP4 + patch"}
       - {build: "10.0.6543", update: "SP4 + patch"}
       - {build: "10.0.6547", update: "SP4 + patch"}
-      - {build: "10.0.6556", update: "SP4 + patch"}
+      - {build: "10.0.6556", update: "SP4 + patch", out: "2018-01-06"}
       - {build: "10.0.6814", update: "SP4 + GDR", out: "2023-02-14"}
   - product: sql-server
     release: "sql-server-2008-r2"
-    as_of: "2026-07-16"
+    as_of: "2026-12-14"
     rows:
       - {build: "10.50.1600", update: "RTM"}
       - {build: "10.50.1617", update: "RTM + patch", branch: "GDR"}
@@ -316,7 +316,7 @@ builds:
       - {build: "10.50.2811", update: "SP1 CU6"}
       - {build: "10.50.2817", update: "SP1 CU7"}
       - {build: "10.50.2822", update: "SP1 CU8"}
-      - {build: "10.50.2861", update: "SP1 CU8 + patch"}
+      - {build: "10.50.2861", update: "SP1 CU8 + patch", out: "2012-10-09"}
       - {build: "10.50.2866", update: "SP1 CU9"}
       - {build: "10.50.2868", update: "SP1 CU10"}
       - {build: "10.50.2869", update: "SP1 CU11"}
@@ -350,19 +350,19 @@ builds:
       - {build: "10.50.6529", update: "SP3 + patch"}
       - {build: "10.50.6537", update: "SP3 + patch"}
       - {build: "10.50.6542", update: "SP3 + patch"}
-      - {build: "10.50.6560", update: "SP3 + patch"}
+      - {build: "10.50.6560", update: "SP3 + patch", out: "2018-01-06"}
       - {build: "10.50.6785", update: "SP3 + GDR", out: "2023-02-14"}
   - product: sql-server
     release: "sql-server-2012"
-    as_of: "2026-07-16"
+    as_of: "2026-12-14"
     rows:
       - {build: "11.0.2100", update: "RTM"}
       - {build: "11.0.2214", update: "RTM + patch", branch: "GDR"}
-      - {build: "11.0.2218", update: "RTM + patch", branch: "GDR"}
+      - {build: "11.0.2218", update: "RTM + patch", out: "2012-10-09", branch: "GDR"}
       - {build: "11.0.2316", update: "CU1"}
       - {build: "11.0.2325", update: "CU2"}
       - {build: "11.0.2332", update: "CU3"}
-      - {build: "11.0.2376", update: "CU3 + patch"}
+      - {build: "11.0.2376", update: "CU3 + patch", out: "2012-10-09"}
       - {build: "11.0.2383", update: "CU4"}
       - {build: "11.0.2395", update: "CU5"}
       - {build: "11.0.2401", update: "CU6"}
@@ -427,7 +427,7 @@ builds:
       - {build: "11.0.6216", update: "SP3 + patch", branch: "GDR"}
       - {build: "11.0.6248", update: "SP3 + patch", branch: "GDR"}
       - {build: "11.0.6251", update: "SP3 + patch", branch: "GDR"}
-      - {build: "11.0.6260", update: "SP3 + patch", branch: "GDR"}
+      - {build: "11.0.6260", update: "SP3 + patch", out: "2018-01-16", branch: "GDR"}
       - {build: "11.0.6518", update: "SP3 CU1"}
       - {build: "11.0.6523", update: "SP3 CU2"}
       - {build: "11.0.6537", update: "SP3 CU3"}
@@ -440,223 +440,223 @@ builds:
       - {build: "11.0.6607", update: "SP3 CU10"}
       - {build: "11.0.6615", update: "SP3 CU10 + patch"}
       - {build: "11.0.7001", update: "SP4"}
-      - {build: "11.0.7462", update: "SP4 + patch"}
+      - {build: "11.0.7462", update: "SP4 + patch", out: "2018-01-12"}
       - {build: "11.0.7469", update: "SP4 + patch"}
       - {build: "11.0.7493", update: "SP4 + patch"}
       - {build: "11.0.7507", update: "SP4 + patch"}
-      - {build: "11.0.7512", update: "SP4 + patch"}
+      - {build: "11.0.7512", update: "SP4 + patch", out: "2023-02-14"}
   - product: sql-server
     release: "sql-server-2014"
-    as_of: "2026-07-16"
+    as_of: "2026-12-14"
     rows:
-      - {build: "12.0.2000", update: "RTM"}
-      - {build: "12.0.2254", update: "RTM + patch", branch: "GDR"}
-      - {build: "12.0.2269", update: "RTM + patch", branch: "GDR"}
+      - {build: "12.0.2000", update: "RTM", out: "2014-04-01"}
+      - {build: "12.0.2254", update: "RTM + patch", out: "2014-08-12", branch: "GDR"}
+      - {build: "12.0.2269", update: "RTM + patch", out: "2015-07-14", branch: "GDR"}
       - {build: "12.0.2271", update: "RTM + patch", branch: "GDR"}
-      - {build: "12.0.2342", update: "CU1"}
-      - {build: "12.0.2370", update: "CU2"}
-      - {build: "12.0.2381", update: "CU2 + patch"}
-      - {build: "12.0.2402", update: "CU3"}
+      - {build: "12.0.2342", update: "CU1", out: "2014-04-21"}
+      - {build: "12.0.2370", update: "CU2", out: "2014-06-27"}
+      - {build: "12.0.2381", update: "CU2 + patch", out: "2014-08-12"}
+      - {build: "12.0.2402", update: "CU3", out: "2014-08-18"}
       - {build: "12.0.2405", update: "CU3 + patch"}
       - {build: "12.0.2423", update: "CU3 + patch"}
-      - {build: "12.0.2430", update: "CU4"}
+      - {build: "12.0.2430", update: "CU4", out: "2014-10-21"}
       - {build: "12.0.2436", update: "CU4 + patch"}
-      - {build: "12.0.2456", update: "CU5"}
+      - {build: "12.0.2456", update: "CU5", out: "2014-12-17"}
       - {build: "12.0.2464", update: "CU5 + patch"}
       - {build: "12.0.2472", update: "CU5 + patch"}
       - {build: "12.0.2474", update: "CU5 + patch"}
-      - {build: "12.0.2480", update: "CU6"}
+      - {build: "12.0.2480", update: "CU6", out: "2015-02-16"}
       - {build: "12.0.2485", update: "CU6 + patch"}
       - {build: "12.0.2488", update: "CU6 + patch"}
-      - {build: "12.0.2495", update: "CU7"}
+      - {build: "12.0.2495", update: "CU7", out: "2015-04-20"}
       - {build: "12.0.2504", update: "CU7 + patch"}
       - {build: "12.0.2505", update: "CU7 + patch"}
       - {build: "12.0.2506", update: "CU7 + patch"}
-      - {build: "12.0.2546", update: "CU8"}
-      - {build: "12.0.2548", update: "CU8 + patch"}
-      - {build: "12.0.2553", update: "CU9"}
-      - {build: "12.0.2556", update: "CU10"}
-      - {build: "12.0.2560", update: "CU11"}
-      - {build: "12.0.2564", update: "CU12"}
-      - {build: "12.0.2568", update: "CU13"}
-      - {build: "12.0.2569", update: "CU14"}
-      - {build: "12.0.4100", update: "SP1"}
-      - {build: "12.0.4213", update: "SP1 + patch", branch: "GDR"}
+      - {build: "12.0.2546", update: "CU8", out: "2015-06-19"}
+      - {build: "12.0.2548", update: "CU8 + patch", out: "2015-07-14"}
+      - {build: "12.0.2553", update: "CU9", out: "2015-08-17"}
+      - {build: "12.0.2556", update: "CU10", out: "2015-10-19"}
+      - {build: "12.0.2560", update: "CU11", out: "2015-12-21"}
+      - {build: "12.0.2564", update: "CU12", out: "2016-02-22"}
+      - {build: "12.0.2568", update: "CU13", out: "2016-04-18"}
+      - {build: "12.0.2569", update: "CU14", out: "2016-06-20"}
+      - {build: "12.0.4100", update: "SP1", out: "2015-05-04"}
+      - {build: "12.0.4213", update: "SP1 + patch", out: "2015-07-14", branch: "GDR"}
       - {build: "12.0.4219", update: "SP1 + patch", branch: "GDR"}
-      - {build: "12.0.4232", update: "SP1 + patch", branch: "GDR"}
-      - {build: "12.0.4237", update: "SP1 + patch", branch: "GDR"}
-      - {build: "12.0.4416", update: "SP1 CU1"}
+      - {build: "12.0.4232", update: "SP1 + patch", out: "2016-11-08", branch: "GDR"}
+      - {build: "12.0.4237", update: "SP1 + patch", out: "2017-08-08", branch: "GDR"}
+      - {build: "12.0.4416", update: "SP1 CU1", out: "2015-06-19"}
       - {build: "12.0.4419", update: "SP1 CU1 + patch"}
-      - {build: "12.0.4422", update: "SP1 CU2"}
-      - {build: "12.0.4427", update: "SP1 CU3"}
+      - {build: "12.0.4422", update: "SP1 CU2", out: "2015-08-17"}
+      - {build: "12.0.4427", update: "SP1 CU3", out: "2015-10-19"}
       - {build: "12.0.4432", update: "SP1 CU3 + patch"}
       - {build: "12.0.4433", update: "SP1 CU3 + patch"}
-      - {build: "12.0.4436", update: "SP1 CU4"}
+      - {build: "12.0.4436", update: "SP1 CU4", out: "2015-12-21"}
       - {build: "12.0.4437", update: "SP1 CU4 + patch"}
-      - {build: "12.0.4439", update: "SP1 CU5"}
-      - {build: "12.0.4449", update: "SP1 CU5 + patch"}
-      - {build: "12.0.4457", update: "SP1 CU6"}
-      - {build: "12.0.4459", update: "SP1 CU7"}
+      - {build: "12.0.4439", update: "SP1 CU5", out: "2016-02-22"}
+      - {build: "12.0.4449", update: "SP1 CU5 + patch", out: "2016-04-18"}
+      - {build: "12.0.4457", update: "SP1 CU6", out: "2016-05-30"}
+      - {build: "12.0.4459", update: "SP1 CU7", out: "2016-06-20"}
       - {build: "12.0.4463", update: "SP1 CU7 + patch"}
-      - {build: "12.0.4468", update: "SP1 CU8"}
-      - {build: "12.0.4474", update: "SP1 CU9"}
-      - {build: "12.0.4487", update: "SP1 CU9 + patch"}
-      - {build: "12.0.4491", update: "SP1 CU10"}
-      - {build: "12.0.4502", update: "SP1 CU11"}
-      - {build: "12.0.4511", update: "SP1 CU12"}
-      - {build: "12.0.4522", update: "SP1 CU13"}
-      - {build: "12.0.5000", update: "SP2"}
-      - {build: "12.0.5203", update: "SP2 + patch", branch: "GDR"}
-      - {build: "12.0.5207", update: "SP2 + patch", branch: "GDR"}
-      - {build: "12.0.5214", update: "SP2 + patch", branch: "GDR"}
-      - {build: "12.0.5223", update: "SP2 + patch", branch: "GDR"}
-      - {build: "12.0.5511", update: "SP2 CU1"}
-      - {build: "12.0.5522", update: "SP2 CU2"}
-      - {build: "12.0.5532", update: "SP2 CU2 + patch"}
-      - {build: "12.0.5538", update: "SP2 CU3"}
-      - {build: "12.0.5540", update: "SP2 CU4"}
-      - {build: "12.0.5546", update: "SP2 CU5"}
-      - {build: "12.0.5553", update: "SP2 CU6"}
-      - {build: "12.0.5556", update: "SP2 CU7"}
-      - {build: "12.0.5557", update: "SP2 CU8"}
-      - {build: "12.0.5563", update: "SP2 CU9"}
-      - {build: "12.0.5571", update: "SP2 CU10"}
-      - {build: "12.0.5579", update: "SP2 CU11"}
-      - {build: "12.0.5589", update: "SP2 CU12"}
-      - {build: "12.0.5590", update: "SP2 CU13"}
-      - {build: "12.0.5600", update: "SP2 CU14"}
-      - {build: "12.0.5605", update: "SP2 CU15"}
-      - {build: "12.0.5626", update: "SP2 CU16"}
-      - {build: "12.0.5632", update: "SP2 CU17"}
-      - {build: "12.0.5659", update: "SP2 CU17 + patch"}
-      - {build: "12.0.5687", update: "SP2 CU18"}
-      - {build: "12.0.6024", update: "SP3"}
-      - {build: "12.0.6108", update: "SP3 + patch", branch: "GDR"}
-      - {build: "12.0.6118", update: "SP3 + patch", branch: "GDR"}
-      - {build: "12.0.6164", update: "SP3 + patch", branch: "GDR"}
-      - {build: "12.0.6169", update: "SP3 + patch", branch: "GDR"}
-      - {build: "12.0.6174", update: "SP3 + patch", branch: "GDR"}
-      - {build: "12.0.6179", update: "SP3 + patch", branch: "GDR"}
-      - {build: "12.0.6205", update: "SP3 CU1"}
-      - {build: "12.0.6214", update: "SP3 CU2"}
-      - {build: "12.0.6259", update: "SP3 CU3"}
-      - {build: "12.0.6293", update: "SP3 CU3 + patch"}
-      - {build: "12.0.6329", update: "SP3 CU4"}
-      - {build: "12.0.6372", update: "SP3 CU4 + patch"}
-      - {build: "12.0.6433", update: "SP3 CU4 + patch"}
-      - {build: "12.0.6439", update: "SP3 CU4 + patch"}
-      - {build: "12.0.6444", update: "SP3 CU4 + patch"}
-      - {build: "12.0.6449", update: "SP3 CU4 + patch"}
+      - {build: "12.0.4468", update: "SP1 CU8", out: "2016-08-15"}
+      - {build: "12.0.4474", update: "SP1 CU9", out: "2016-10-17"}
+      - {build: "12.0.4487", update: "SP1 CU9 + patch", out: "2016-11-08"}
+      - {build: "12.0.4491", update: "SP1 CU10", out: "2016-12-19"}
+      - {build: "12.0.4502", update: "SP1 CU11", out: "2017-02-21"}
+      - {build: "12.0.4511", update: "SP1 CU12", out: "2017-04-17"}
+      - {build: "12.0.4522", update: "SP1 CU13", out: "2017-08-08"}
+      - {build: "12.0.5000", update: "SP2", out: "2016-07-11"}
+      - {build: "12.0.5203", update: "SP2 + patch", out: "2016-11-08", branch: "GDR"}
+      - {build: "12.0.5207", update: "SP2 + patch", out: "2017-08-08", branch: "GDR"}
+      - {build: "12.0.5214", update: "SP2 + patch", out: "2018-01-16", branch: "GDR"}
+      - {build: "12.0.5223", update: "SP2 + patch", out: "2019-07-09", branch: "GDR"}
+      - {build: "12.0.5511", update: "SP2 CU1", out: "2016-08-25"}
+      - {build: "12.0.5522", update: "SP2 CU2", out: "2016-10-17"}
+      - {build: "12.0.5532", update: "SP2 CU2 + patch", out: "2016-11-08"}
+      - {build: "12.0.5538", update: "SP2 CU3", out: "2016-12-19"}
+      - {build: "12.0.5540", update: "SP2 CU4", out: "2017-02-21"}
+      - {build: "12.0.5546", update: "SP2 CU5", out: "2017-04-17"}
+      - {build: "12.0.5553", update: "SP2 CU6", out: "2017-07-17"}
+      - {build: "12.0.5556", update: "SP2 CU7", out: "2017-08-28"}
+      - {build: "12.0.5557", update: "SP2 CU8", out: "2017-10-16"}
+      - {build: "12.0.5563", update: "SP2 CU9", out: "2017-12-18"}
+      - {build: "12.0.5571", update: "SP2 CU10", out: "2018-01-16"}
+      - {build: "12.0.5579", update: "SP2 CU11", out: "2018-03-19"}
+      - {build: "12.0.5589", update: "SP2 CU12", out: "2018-06-18"}
+      - {build: "12.0.5590", update: "SP2 CU13", out: "2018-08-27"}
+      - {build: "12.0.5600", update: "SP2 CU14", out: "2018-10-15"}
+      - {build: "12.0.5605", update: "SP2 CU15", out: "2018-12-12"}
+      - {build: "12.0.5626", update: "SP2 CU16", out: "2019-02-19"}
+      - {build: "12.0.5632", update: "SP2 CU17", out: "2019-04-16"}
+      - {build: "12.0.5659", update: "SP2 CU17 + patch", out: "2019-07-09"}
+      - {build: "12.0.5687", update: "SP2 CU18", out: "2019-07-29"}
+      - {build: "12.0.6024", update: "SP3", out: "2018-10-30"}
+      - {build: "12.0.6108", update: "SP3 + patch", out: "2019-07-09", branch: "GDR"}
+      - {build: "12.0.6118", update: "SP3 + patch", out: "2020-02-11", branch: "GDR"}
+      - {build: "12.0.6164", update: "SP3 + patch", out: "2021-01-12", branch: "GDR"}
+      - {build: "12.0.6169", update: "SP3 + patch", out: "2022-06-14", branch: "GDR"}
+      - {build: "12.0.6174", update: "SP3 + patch", out: "2023-02-14", branch: "GDR"}
+      - {build: "12.0.6179", update: "SP3 + patch", out: "2023-10-10", branch: "GDR"}
+      - {build: "12.0.6205", update: "SP3 CU1", out: "2018-12-12"}
+      - {build: "12.0.6214", update: "SP3 CU2", out: "2019-02-19"}
+      - {build: "12.0.6259", update: "SP3 CU3", out: "2019-04-16"}
+      - {build: "12.0.6293", update: "SP3 CU3 + patch", out: "2019-07-09"}
+      - {build: "12.0.6329", update: "SP3 CU4", out: "2019-07-29"}
+      - {build: "12.0.6372", update: "SP3 CU4 + patch", out: "2020-02-11"}
+      - {build: "12.0.6433", update: "SP3 CU4 + patch", out: "2021-01-12"}
+      - {build: "12.0.6439", update: "SP3 CU4 + patch", out: "2022-06-14"}
+      - {build: "12.0.6444", update: "SP3 CU4 + patch", out: "2023-02-14"}
+      - {build: "12.0.6449", update: "SP3 CU4 + patch", out: "2023-10-10"}
   - product: sql-server
     release: "sql-server-2016"
-    as_of: "2026-07-16"
+    as_of: "2026-12-14"
     rows:
       - {build: "13.0.1601", update: "RTM"}
       - {build: "13.0.1708", update: "RTM + patch", branch: "GDR"}
-      - {build: "13.0.1722", update: "RTM + patch", branch: "GDR"}
-      - {build: "13.0.1728", update: "RTM + patch", branch: "GDR"}
+      - {build: "13.0.1722", update: "RTM + patch", out: "2016-11-08", branch: "GDR"}
+      - {build: "13.0.1728", update: "RTM + patch", out: "2016-12-16", branch: "GDR"}
       - {build: "13.0.1742", update: "RTM + patch", branch: "GDR"}
-      - {build: "13.0.1745", update: "RTM + patch", branch: "GDR"}
-      - {build: "13.0.2149", update: "CU1"}
-      - {build: "13.0.2164", update: "CU2"}
+      - {build: "13.0.1745", update: "RTM + patch", out: "2018-01-06", branch: "GDR"}
+      - {build: "13.0.2149", update: "CU1", out: "2016-07-25"}
+      - {build: "13.0.2164", update: "CU2", out: "2016-09-22"}
       - {build: "13.0.2169", update: "CU2 + patch"}
       - {build: "13.0.2170", update: "CU2 + patch"}
-      - {build: "13.0.2186", update: "CU3"}
+      - {build: "13.0.2186", update: "CU3", out: "2016-11-16"}
       - {build: "13.0.2190", update: "CU3 + patch"}
-      - {build: "13.0.2193", update: "CU4"}
-      - {build: "13.0.2197", update: "CU5"}
-      - {build: "13.0.2204", update: "CU6"}
-      - {build: "13.0.2210", update: "CU7"}
-      - {build: "13.0.2213", update: "CU8"}
-      - {build: "13.0.2216", update: "CU9"}
-      - {build: "13.0.2218", update: "CU9 + patch"}
-      - {build: "13.0.4001", update: "SP1"}
+      - {build: "13.0.2193", update: "CU4", out: "2017-01-18"}
+      - {build: "13.0.2197", update: "CU5", out: "2017-03-20"}
+      - {build: "13.0.2204", update: "CU6", out: "2017-05-15"}
+      - {build: "13.0.2210", update: "CU7", out: "2017-08-08"}
+      - {build: "13.0.2213", update: "CU8", out: "2017-09-18"}
+      - {build: "13.0.2216", update: "CU9", out: "2017-11-20"}
+      - {build: "13.0.2218", update: "CU9 + patch", out: "2018-01-06"}
+      - {build: "13.0.4001", update: "SP1", out: "2016-11-16"}
       - {build: "13.0.4199", update: "SP1 + patch", branch: "GDR"}
-      - {build: "13.0.4202", update: "SP1 + patch", branch: "GDR"}
-      - {build: "13.0.4206", update: "SP1 + patch", branch: "GDR"}
-      - {build: "13.0.4210", update: "SP1 + patch", branch: "GDR"}
-      - {build: "13.0.4224", update: "SP1 + patch", branch: "GDR"}
-      - {build: "13.0.4259", update: "SP1 + patch", branch: "GDR"}
-      - {build: "13.0.4411", update: "SP1 CU1"}
-      - {build: "13.0.4422", update: "SP1 CU2"}
-      - {build: "13.0.4435", update: "SP1 CU3"}
-      - {build: "13.0.4446", update: "SP1 CU4"}
-      - {build: "13.0.4451", update: "SP1 CU5"}
-      - {build: "13.0.4457", update: "SP1 CU6"}
-      - {build: "13.0.4466", update: "SP1 CU7"}
-      - {build: "13.0.4474", update: "SP1 CU8"}
-      - {build: "13.0.4502", update: "SP1 CU9"}
-      - {build: "13.0.4514", update: "SP1 CU10"}
-      - {build: "13.0.4522", update: "SP1 CU10 + patch"}
-      - {build: "13.0.4528", update: "SP1 CU11"}
-      - {build: "13.0.4541", update: "SP1 CU12"}
-      - {build: "13.0.4550", update: "SP1 CU13"}
-      - {build: "13.0.4560", update: "SP1 CU14"}
-      - {build: "13.0.4574", update: "SP1 CU15"}
+      - {build: "13.0.4202", update: "SP1 + patch", out: "2016-12-16", branch: "GDR"}
+      - {build: "13.0.4206", update: "SP1 + patch", out: "2017-08-08", branch: "GDR"}
+      - {build: "13.0.4210", update: "SP1 + patch", out: "2018-01-03", branch: "GDR"}
+      - {build: "13.0.4224", update: "SP1 + patch", out: "2018-08-22", branch: "GDR"}
+      - {build: "13.0.4259", update: "SP1 + patch", out: "2019-07-09", branch: "GDR"}
+      - {build: "13.0.4411", update: "SP1 CU1", out: "2017-01-18"}
+      - {build: "13.0.4422", update: "SP1 CU2", out: "2017-03-20"}
+      - {build: "13.0.4435", update: "SP1 CU3", out: "2017-05-15"}
+      - {build: "13.0.4446", update: "SP1 CU4", out: "2017-08-08"}
+      - {build: "13.0.4451", update: "SP1 CU5", out: "2017-09-18"}
+      - {build: "13.0.4457", update: "SP1 CU6", out: "2017-11-21"}
+      - {build: "13.0.4466", update: "SP1 CU7", out: "2018-01-04"}
+      - {build: "13.0.4474", update: "SP1 CU8", out: "2018-03-19"}
+      - {build: "13.0.4502", update: "SP1 CU9", out: "2018-05-30"}
+      - {build: "13.0.4514", update: "SP1 CU10", out: "2018-07-16"}
+      - {build: "13.0.4522", update: "SP1 CU10 + patch", out: "2018-08-14"}
+      - {build: "13.0.4528", update: "SP1 CU11", out: "2018-09-17"}
+      - {build: "13.0.4541", update: "SP1 CU12", out: "2018-11-13"}
+      - {build: "13.0.4550", update: "SP1 CU13", out: "2019-01-23"}
+      - {build: "13.0.4560", update: "SP1 CU14", out: "2019-03-19"}
+      - {build: "13.0.4574", update: "SP1 CU15", out: "2019-05-16"}
       - {build: "13.0.4577", update: "SP1 CU15 + patch"}
-      - {build: "13.0.4604", update: "SP1 CU15 + patch"}
-      - {build: "13.0.5026", update: "SP2"}
-      - {build: "13.0.5081", update: "SP2 + patch", branch: "GDR"}
-      - {build: "13.0.5101", update: "SP2 + patch", branch: "GDR"}
-      - {build: "13.0.5102", update: "SP2 + patch", branch: "GDR"}
-      - {build: "13.0.5103", update: "SP2 + patch", branch: "GDR"}
-      - {build: "13.0.5108", update: "SP2 + patch", branch: "GDR"}
-      - {build: "13.0.5149", update: "SP2 CU1"}
-      - {build: "13.0.5153", update: "SP2 CU2"}
+      - {build: "13.0.4604", update: "SP1 CU15 + patch", out: "2019-07-09"}
+      - {build: "13.0.5026", update: "SP2", out: "2018-04-24"}
+      - {build: "13.0.5081", update: "SP2 + patch", out: "2018-08-04", branch: "GDR"}
+      - {build: "13.0.5101", update: "SP2 + patch", out: "2019-07-09", branch: "GDR"}
+      - {build: "13.0.5102", update: "SP2 + patch", out: "2020-02-11", branch: "GDR"}
+      - {build: "13.0.5103", update: "SP2 + patch", out: "2021-01-12", branch: "GDR"}
+      - {build: "13.0.5108", update: "SP2 + patch", out: "2022-06-14", branch: "GDR"}
+      - {build: "13.0.5149", update: "SP2 CU1", out: "2018-05-30"}
+      - {build: "13.0.5153", update: "SP2 CU2", out: "2018-07-16"}
       - {build: "13.0.5161", update: "SP2 CU2 + patch"}
-      - {build: "13.0.5201", update: "SP2 CU2 + patch"}
-      - {build: "13.0.5216", update: "SP2 CU3"}
-      - {build: "13.0.5233", update: "SP2 CU4"}
-      - {build: "13.0.5264", update: "SP2 CU5"}
+      - {build: "13.0.5201", update: "SP2 CU2 + patch", out: "2018-08-21"}
+      - {build: "13.0.5216", update: "SP2 CU3", out: "2018-09-20"}
+      - {build: "13.0.5233", update: "SP2 CU4", out: "2018-11-13"}
+      - {build: "13.0.5264", update: "SP2 CU5", out: "2019-01-23"}
       - {build: "13.0.5270", update: "SP2 CU5 + patch"}
-      - {build: "13.0.5292", update: "SP2 CU6"}
-      - {build: "13.0.5337", update: "SP2 CU7"}
+      - {build: "13.0.5292", update: "SP2 CU6", out: "2019-03-19"}
+      - {build: "13.0.5337", update: "SP2 CU7", out: "2019-05-22"}
       - {build: "13.0.5343", update: "SP2 CU7 + patch"}
-      - {build: "13.0.5366", update: "SP2 CU7 + patch"}
+      - {build: "13.0.5366", update: "SP2 CU7 + patch", out: "2019-07-09"}
       - {build: "13.0.5382", update: "SP2 CU7 + patch"}
-      - {build: "13.0.5426", update: "SP2 CU8"}
+      - {build: "13.0.5426", update: "SP2 CU8", out: "2019-07-31"}
       - {build: "13.0.5479", update: "SP2 CU9"}
-      - {build: "13.0.5492", update: "SP2 CU10"}
-      - {build: "13.0.5598", update: "SP2 CU11"}
-      - {build: "13.0.5622", update: "SP2 CU11 + patch"}
-      - {build: "13.0.5698", update: "SP2 CU12"}
-      - {build: "13.0.5820", update: "SP2 CU13"}
-      - {build: "13.0.5830", update: "SP2 CU14"}
-      - {build: "13.0.5850", update: "SP2 CU15"}
-      - {build: "13.0.5865", update: "SP2 CU15 + patch"}
-      - {build: "13.0.5882", update: "SP2 CU16"}
-      - {build: "13.0.5888", update: "SP2 CU17"}
-      - {build: "13.0.5893", update: "SP2 CU17 + patch"}
-      - {build: "13.0.6300", update: "SP3"}
+      - {build: "13.0.5492", update: "SP2 CU10", out: "2019-10-08"}
+      - {build: "13.0.5598", update: "SP2 CU11", out: "2019-12-09"}
+      - {build: "13.0.5622", update: "SP2 CU11 + patch", out: "2020-02-11"}
+      - {build: "13.0.5698", update: "SP2 CU12", out: "2020-02-24"}
+      - {build: "13.0.5820", update: "SP2 CU13", out: "2020-05-28"}
+      - {build: "13.0.5830", update: "SP2 CU14", out: "2020-08-06"}
+      - {build: "13.0.5850", update: "SP2 CU15", out: "2020-09-28"}
+      - {build: "13.0.5865", update: "SP2 CU15 + patch", out: "2021-01-12"}
+      - {build: "13.0.5882", update: "SP2 CU16", out: "2021-02-11"}
+      - {build: "13.0.5888", update: "SP2 CU17", out: "2021-03-29"}
+      - {build: "13.0.5893", update: "SP2 CU17 + patch", out: "2022-06-14"}
+      - {build: "13.0.6300", update: "SP3", out: "2021-09-15"}
       - {build: "13.0.6404", update: "SP3 + patch"}
-      - {build: "13.0.6419", update: "SP3 + patch"}
-      - {build: "13.0.6430", update: "SP3 + patch"}
-      - {build: "13.0.6435", update: "SP3 + patch"}
-      - {build: "13.0.6441", update: "SP3 + patch"}
-      - {build: "13.0.6445", update: "SP3 + patch"}
-      - {build: "13.0.6450", update: "SP3 + patch"}
-      - {build: "13.0.6455", update: "SP3 + patch"}
-      - {build: "13.0.6460", update: "SP3 + patch"}
-      - {build: "13.0.6465", update: "SP3 + patch"}
-      - {build: "13.0.6470", update: "SP3 + patch"}
-      - {build: "13.0.6475", update: "SP3 + patch"}
-      - {build: "13.0.6480", update: "SP3 + patch"}
+      - {build: "13.0.6419", update: "SP3 + patch", out: "2022-06-14"}
+      - {build: "13.0.6430", update: "SP3 + patch", out: "2023-02-14"}
+      - {build: "13.0.6435", update: "SP3 + patch", out: "2023-10-10"}
+      - {build: "13.0.6441", update: "SP3 + patch", out: "2024-07-09"}
+      - {build: "13.0.6445", update: "SP3 + patch", out: "2024-09-10"}
+      - {build: "13.0.6450", update: "SP3 + patch", out: "2024-10-08"}
+      - {build: "13.0.6455", update: "SP3 + patch", out: "2024-11-12"}
+      - {build: "13.0.6460", update: "SP3 + patch", out: "2025-07-08"}
+      - {build: "13.0.6465", update: "SP3 + patch", out: "2025-08-12"}
+      - {build: "13.0.6470", update: "SP3 + patch", out: "2025-09-09"}
+      - {build: "13.0.6475", update: "SP3 + patch", out: "2025-11-11"}
+      - {build: "13.0.6480", update: "SP3 + patch", out: "2026-03-10"}
       - {build: "13.0.6485", update: "SP3 + patch", out: "2026-04-14"}
       - {build: "13.0.6490", update: "SP3 + patch", out: "2026-05-12"}
       - {build: "13.0.6500", update: "SP3 + patch", out: "2026-07-14"}
-      - {build: "13.0.7000", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7016", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7024", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7029", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7037", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7040", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7045", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7050", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7055", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7060", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7065", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7070", update: "SP3 + patch", branch: "Azure Connect pack"}
-      - {build: "13.0.7075", update: "SP3 + patch", branch: "Azure Connect pack"}
+      - {build: "13.0.7000", update: "SP3 + patch", out: "2022-05-19", branch: "Azure Connect pack"}
+      - {build: "13.0.7016", update: "SP3 + patch", out: "2022-06-14", branch: "Azure Connect pack"}
+      - {build: "13.0.7024", update: "SP3 + patch", out: "2023-02-14", branch: "Azure Connect pack"}
+      - {build: "13.0.7029", update: "SP3 + patch", out: "2023-10-10", branch: "Azure Connect pack"}
+      - {build: "13.0.7037", update: "SP3 + patch", out: "2024-07-09", branch: "Azure Connect pack"}
+      - {build: "13.0.7040", update: "SP3 + patch", out: "2024-09-10", branch: "Azure Connect pack"}
+      - {build: "13.0.7045", update: "SP3 + patch", out: "2024-10-08", branch: "Azure Connect pack"}
+      - {build: "13.0.7050", update: "SP3 + patch", out: "2024-11-12", branch: "Azure Connect pack"}
+      - {build: "13.0.7055", update: "SP3 + patch", out: "2025-07-08", branch: "Azure Connect pack"}
+      - {build: "13.0.7060", update: "SP3 + patch", out: "2025-08-12", branch: "Azure Connect pack"}
+      - {build: "13.0.7065", update: "SP3 + patch", out: "2025-09-09", branch: "Azure Connect pack"}
+      - {build: "13.0.7070", update: "SP3 + patch", out: "2025-11-11", branch: "Azure Connect pack"}
+      - {build: "13.0.7075", update: "SP3 + patch", out: "2026-03-10", branch: "Azure Connect pack"}
       - {build: "13.0.7080", update: "SP3 + patch", out: "2026-04-14", branch: "Azure Connect pack"}
       - {build: "13.0.7085", update: "SP3 + patch", out: "2026-05-12", branch: "Azure Connect pack"}
       - {build: "13.0.7095", update: "SP3 + patch", out: "2026-07-14", branch: "Azure Connect pack"}
@@ -667,6 +667,7 @@ builds:
       - {build: "14.0.1000", update: "RTM", out: "2017-09-29"}
       - {build: "14.0.2000", update: "RTM + patch", out: "2018-01-03", branch: "GDR"}
       - {build: "14.0.2002", update: "RTM + patch", out: "2018-08-14", branch: "GDR"}
+      - {build: "14.0.2014", update: "RTM + patch", out: "2019-05-14", branch: "GDR"}
       - {build: "14.0.2027", update: "RTM + patch", out: "2019-07-09", branch: "GDR"}
       - {build: "14.0.2037", update: "RTM + patch", out: "2021-01-21", branch: "GDR"}
       - {build: "14.0.2042", update: "RTM + patch", out: "2022-06-14", branch: "GDR"}
@@ -684,7 +685,10 @@ builds:
       - {build: "14.0.2105", update: "RTM + patch", out: "2026-04-14", branch: "GDR"}
       - {build: "14.0.2110", update: "RTM + patch", out: "2026-05-12", branch: "GDR"}
       - {build: "14.0.2120", update: "RTM + patch", out: "2026-07-14", branch: "GDR"}
-      - {build: "14.0.2160", update: "RTM + patch", branch: "GDR"}
+      - {build: "14.0.2130", update: "RTM + patch", out: "2026-09-08", branch: "GDR"}
+      - {build: "14.0.2140", update: "RTM + patch", out: "2026-10-13", branch: "GDR"}
+      - {build: "14.0.2150", update: "RTM + patch", out: "2026-11-10", branch: "GDR"}
+      - {build: "14.0.2160", update: "RTM + patch", out: "2026-12-08", branch: "GDR"}
       - {build: "14.0.3006", update: "CU1", out: "2017-10-24"}
       - {build: "14.0.3008", update: "CU2", out: "2017-11-28"}
       - {build: "14.0.3015", update: "CU3", out: "2018-01-04"}
@@ -738,6 +742,9 @@ builds:
       - {build: "14.0.3525", update: "CU31 + patch", out: "2026-04-14"}
       - {build: "14.0.3530", update: "CU31 + patch", out: "2026-05-12"}
       - {build: "14.0.3540", update: "CU31 + GDR", out: "2026-07-14"}
+      - {build: "14.0.3550", update: "CU31 + patch", out: "2026-09-08"}
+      - {build: "14.0.3560", update: "CU31 + patch", out: "2026-10-13"}
+      - {build: "14.0.3570", update: "CU31 + patch", out: "2026-11-10"}
       - {build: "14.0.3580", update: "CU31 + GDR", out: "2026-12-08"}
   - product: sql-server
     release: "sql-server-2019"
@@ -763,7 +770,10 @@ builds:
       - {build: "15.0.2165", update: "RTM + patch", out: "2026-04-14", branch: "GDR"}
       - {build: "15.0.2170", update: "RTM + patch", out: "2026-05-12", branch: "GDR"}
       - {build: "15.0.2180", update: "RTM + patch", out: "2026-07-14", branch: "GDR"}
-      - {build: "15.0.2220", update: "RTM + patch", branch: "GDR"}
+      - {build: "15.0.2190", update: "RTM + patch", out: "2026-09-08", branch: "GDR"}
+      - {build: "15.0.2200", update: "RTM + patch", out: "2026-10-13", branch: "GDR"}
+      - {build: "15.0.2210", update: "RTM + patch", out: "2026-11-10", branch: "GDR"}
+      - {build: "15.0.2220", update: "RTM + patch", out: "2026-12-08", branch: "GDR"}
       - {build: "15.0.4003", update: "CU1", out: "2020-01-07"}
       - {build: "15.0.4013", update: "CU2", out: "2020-02-13"}
       - {build: "15.0.4023", update: "CU3", out: "2020-03-12"}
@@ -813,6 +823,9 @@ builds:
       - {build: "15.0.4465", update: "CU32 + patch", out: "2026-04-14"}
       - {build: "15.0.4470", update: "CU32 + patch", out: "2026-05-12"}
       - {build: "15.0.4480", update: "CU32 + GDR", out: "2026-07-14"}
+      - {build: "15.0.4490", update: "CU32 + patch", out: "2026-09-08"}
+      - {build: "15.0.4500", update: "CU32 + patch", out: "2026-10-13"}
+      - {build: "15.0.4510", update: "CU32 + patch", out: "2026-11-10"}
       - {build: "15.0.4520", update: "CU32 + GDR", out: "2026-12-08"}
   - product: sql-server
     release: "sql-server-2022"
@@ -836,7 +849,10 @@ builds:
       - {build: "16.0.1175", update: "RTM + patch", out: "2026-04-14", branch: "GDR"}
       - {build: "16.0.1180", update: "RTM + patch", out: "2026-05-12", branch: "GDR"}
       - {build: "16.0.1190", update: "RTM + patch", out: "2026-07-14", branch: "GDR"}
-      - {build: "16.0.1230", update: "RTM + patch", branch: "GDR"}
+      - {build: "16.0.1200", update: "RTM + patch", out: "2026-09-08", branch: "GDR"}
+      - {build: "16.0.1210", update: "RTM + patch", out: "2026-10-13", branch: "GDR"}
+      - {build: "16.0.1220", update: "RTM + patch", out: "2026-11-10", branch: "GDR"}
+      - {build: "16.0.1230", update: "RTM + patch", out: "2026-12-08", branch: "GDR"}
       - {build: "16.0.4003", update: "CU1", out: "2023-02-16"}
       - {build: "16.0.4015", update: "CU2", out: "2023-03-15"}
       - {build: "16.0.4025", update: "CU3", out: "2023-04-13"}
@@ -880,6 +896,11 @@ builds:
       - {build: "16.0.4255", update: "CU25", out: "2026-05-20"}
       - {build: "16.0.4262", update: "CU25 + patch", out: "2026-07-14"}
       - {build: "16.0.4265", update: "CU26", out: "2026-07-16"}
+      - {build: "16.0.4275", update: "CU26 + patch", out: "2026-09-08"}
+      - {build: "16.0.4295", update: "CU27", out: "2026-09-15"}
+      - {build: "16.0.4305", update: "CU27 + patch", out: "2026-10-13"}
+      - {build: "16.0.4315", update: "CU27 + patch", out: "2026-11-10"}
+      - {build: "16.0.4325", update: "CU28", out: "2026-11-12"}
       - {build: "16.0.4335", update: "CU28 + GDR", out: "2026-12-08"}
   - product: sql-server
     release: "sql-server-2025"
@@ -891,7 +912,10 @@ builds:
       - {build: "17.0.1110", update: "RTM + patch", out: "2026-04-14", branch: "GDR"}
       - {build: "17.0.1115", update: "RTM + patch", out: "2026-05-12", branch: "GDR"}
       - {build: "17.0.1125", update: "RTM + patch", out: "2026-07-14", branch: "GDR"}
-      - {build: "17.0.1165", update: "RTM + patch", branch: "GDR"}
+      - {build: "17.0.1135", update: "RTM + patch", out: "2026-09-08", branch: "GDR"}
+      - {build: "17.0.1145", update: "RTM + patch", out: "2026-10-13", branch: "GDR"}
+      - {build: "17.0.1155", update: "RTM + patch", out: "2026-11-10", branch: "GDR"}
+      - {build: "17.0.1165", update: "RTM + patch", out: "2026-12-08", branch: "GDR"}
       - {build: "17.0.4005", update: "CU1"}
       - {build: "17.0.4006", update: "CU1", out: "2026-01-29"}
       - {build: "17.0.4015", update: "CU2", out: "2026-02-12"}
@@ -905,4 +929,10 @@ builds:
       - {build: "17.0.4060", update: "CU6 + patch", out: "2026-07-14"}
       - {build: "17.0.4065", update: "CU7", out: "2026-07-16"}
       - {build: "17.0.4075", update: "CU8", out: "2026-08-13"}
+      - {build: "17.0.4085", update: "CU8 + patch", out: "2026-09-08"}
+      - {build: "17.0.5005", update: "CU9", out: "2026-09-15"}
+      - {build: "17.0.5015", update: "CU9 + patch", out: "2026-10-13"}
+      - {build: "17.0.5035", update: "CU10", out: "2026-10-22"}
+      - {build: "17.0.5045", update: "CU10 + patch", out: "2026-11-10"}
+      - {build: "17.0.5065", update: "CU11", out: "2026-11-12"}
       - {build: "17.0.5075", update: "CU11 + GDR", out: "2026-12-08"}
