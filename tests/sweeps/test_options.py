@@ -30,7 +30,7 @@ ELSEWHERE = {
     "plan": ("--apply-to --yes", "the written file has the promised status", "test_laws_on_variants.py"),
     "fleet check": ("--master --remote", "Spark gives the default engine's result", "fleet/engines"),
     "fleet diff": ("--before --after", "only what the changed rules decide differs", "fleet"),
-    "case advise": ("--mail --component --kind --maker --full --open --issue --name --store", "they describe the case", "case"),
+    "case advise": ("--ground --mail --component --kind --maker --full --open --issue --name --store", "they describe the case", "case"),
     "case open": ("--component --kind --maker --at --file", "they describe the case", "case"),
     "case rehearse": ("--component --store", "they choose the case", "case"),
 }
