@@ -17,6 +17,7 @@ from supportable.ask.system_description import read_description
 from supportable.evidence.names import name_of
 from supportable.facts.fields import FIELDS
 from supportable.policy.tables.products import cluster_service
+from supportable.serve.use_cases import upgrade_requests
 
 DAY = "2026-12-31"
 SERVICE = "cluster.service"
@@ -157,3 +158,17 @@ def test_an_answer_with_another_cluster_service_is_a_conflict(answer):
 )
 def test_a_demand_does_not_bring_back_what_the_user_says_is_gone(text):
     assert keep_cluster_software(text) == text
+
+
+@pytest.mark.parametrize("question", ["Can we move to WSFC?", "Is WSFC supported?"])
+def test_a_question_about_other_cluster_software_keeps_todays(question):
+    text, advisor = f"We run Exchange SE on SIOS LifeKeeper. {question}", Advisor()
+
+    assert advisor.ask(text, as_of=DAY).answer.group == "act-now"
+    assert upgrade_requests.read_description(text, advisor.question(DAY)).values[SERVICE] == "lifekeeper"
+
+
+def test_a_demand_to_remove_an_unnamed_third_party_cluster_is_no_removal():
+    answer = Advisor().ask("Microsoft says remove the third-party cluster first. We run Exchange SE", as_of=DAY).answer
+
+    assert [row.status for row in answer.stack if "Exchange" in row.product] == ["limited"]

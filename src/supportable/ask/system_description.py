@@ -3,7 +3,7 @@
 So "RHEL 9.6 pacemaker cluster with DRBD" can be given in place of files. It becomes a deployment called `rhel-9-drbd`.
 """
 
-from supportable.ask.demands.cluster_software import keep_cluster_software
+from supportable.ask.demands.cluster_software import parse_present
 from supportable.ask.deployments.reading import ParsedQuestion, parse
 from supportable.errors import UsageError
 from supportable.evidence.names import name_of
@@ -26,7 +26,7 @@ def read_description(text: str, question: PolicyQuery) -> Reading:
     >>> read_description("RHEL 9.6 pacemaker cluster with DRBD", PolicyQuery(as_of="2026-06-30")).deployment.name
     'rhel-9-drbd'
     """
-    systems = parse(keep_cluster_software(text), question.as_of).systems
+    systems = parse_present(text, question.as_of).systems
     if len(systems) > 1:
         labels = ", ".join(system.label for system in systems)
         raise UsageError(f"the text describes several systems: {labels}", hint="describe only one of them")

@@ -24,7 +24,7 @@ from supportable.evidence.phrases.choosing import RELEASES, Span, Statement, pla
 from supportable.evidence.phrases.context import PhraseContext, facts_of
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.fact import Absence, Value
-from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, HYPERVISOR, HYPERVISOR_VERSION, OS_MINOR_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS, family_of, topics_in
 from supportable.facts.updating import DEPENDENT_FIELDS
 from supportable.language.phrases import NODE_COUNTS, OR_EARLIER, OR_LATER, TOWARDS, Phrase
@@ -35,7 +35,7 @@ ALTERNATIVES_MAX = 4
 LISTS_MAX = 2
 
 _RESOLVED_FIRST = (WORKLOAD_PRODUCT, *RELEASES)
-_MOVABLE_FIELDS = (*_RESOLVED_FIRST, OS_MINOR_RELEASE, HYPERVISOR, HYPERVISOR_VERSION)
+_MOVABLE_FIELDS = (*_RESOLVED_FIRST, CLUSTER_SOFTWARE, OS_MINOR_RELEASE, HYPERVISOR, HYPERVISOR_VERSION)
 _WORDS_FOR_OR = frozenset({"or", "oder"})
 _LIST_WORDS = frozenset({*_WORDS_FOR_OR, COMMA, "and", "und", "on", "with"})
 _WORDS_FOR_A_MEMBER = frozenset(
@@ -61,7 +61,7 @@ class SystemStatements(NamedTuple):
     left_out: tuple[Span, ...] = ()
     """The words about another system, or about this one before a change."""
     has_moved: bool = False
-    """Whether it is the system after a move to another release."""
+    """Whether it is the system after a move to another release or product."""
 
 
 class _Side(NamedTuple):
@@ -213,7 +213,9 @@ class ConflictResolver:
         system = _with_only_side(system, field, preferred, sides)
         is_move = pair.keeps == "target" and field in _MOVABLE_FIELDS
         is_upgrade = pair.keeps == "newer" and field in RELEASES
-        if is_move or is_upgrade:
+        # In "We run LifeKeeper. Is WSFC supported?", a yes is not about today's cluster.
+        is_other_cluster = pair.keeps == "asked" and field == CLUSTER_SOFTWARE
+        if is_move or is_upgrade or is_other_cluster:
             system = system._replace(has_moved=True)
         others = [side for side in sides if side is not preferred]
         span = others[-1].head.span

@@ -10,7 +10,7 @@ from supportable.ask.demands.kinds import Demand, guess_demand
 from supportable.ask.demands.named_products import list_system_names
 from supportable.ask.demands.questions import tells_of_demand
 from supportable.ask.demands.whole_text import split_report
-from supportable.ask.deployments.reading import deployment_of_words
+from supportable.ask.deployments.reading import ParsedQuestion, deployment_of_words, parse
 from supportable.ask.text.posts import sentences_of
 from supportable.evidence.names.parsing import mentions_in
 from supportable.evidence.phrases.idioms import blank_spans
@@ -21,6 +21,15 @@ from supportable.policy.tables.products import cluster_service, is_added_cluster
 _OWN_REMOVAL = re.compile(
     r"(?i)\b(?:we|i)(?:['\u2019]ve| have| had| already| since| then)* (?:removed|uninstalled|replaced|moved|migrated|switched|no longer)\b"
 )
+
+
+def parse_present(text: str, today: str = "") -> ParsedQuestion:
+    """Parse a text as the system of today. A wish to leave a third party's cluster software does not remove it."""
+    parsed = parse(keep_cluster_software(text), today)
+    before = parsed.before_move.deployment.values.get(CLUSTER_SOFTWARE) if parsed.before_move else None
+    if parsed.before_move and is_added_cluster_software(before) and parsed.deployment.values.get(CLUSTER_SOFTWARE) != before:
+        return parsed._replace(systems=(parsed.before_move,))
+    return parsed
 
 
 def keep_cluster_software(text: str) -> str:

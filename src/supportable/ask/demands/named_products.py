@@ -25,6 +25,8 @@ from supportable.language.words import is_filler_word
 from supportable.policy.tables.products import is_added_cluster_software
 
 _PARTS_OF_A_SYSTEM = ("workload.", "nodes.os.", "nodes.hypervisor", "nodes.cloud", "cluster.service")
+_BARE_CLUSTER = re.compile(r"(?i)\bthird[- ]party cluster(?:ing)?(?= ?(?:[.,;?!]|$)| (?:first|before|from|and|or)\b)")
+"""In "remove the third-party cluster", these words are the software. In "third-party cluster disks", they are not."""
 _FILE_OR_MODULE = re.compile(r"(?ai)\b([\w-]{1,60})\.(?:sys|dll|ko)\b|\b([a-z0-9]+_\w+)|\b(?:module|driver) (\w+)")
 """Matches "csagent.sys", "acme_fs" and "driver acme". Each has its own group for the name."""
 _WITHIN_A_NAME = re.compile(r" ?(?:for (?:[A-Z]\w+ ){0,2})?")
@@ -83,6 +85,7 @@ def list_system_names(typed: str) -> str:
     >>> list_system_names("SQL Server crashes. Try Windows Server 2022 without Veeam. You run SQL Server 2019, not SQL Server 2016.")
     'Windows Server 2022, Veeam, SQL Server 2019'
     """
+    typed = _BARE_CLUSTER.sub(r"\g<0> software", typed)
     typed = _EAST_ASIAN.sub(" ; ", typed)
     text = text_of(typed)
     makers = [_Span(*text.offsets(*statement.span)) for statement in find_bare_makers(typed, text, {})]

@@ -94,7 +94,8 @@ def with_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: Sequ
     asked_demand = AskedDemand("", report.description, component_option, report.issuer, grounds)
     # "They told us to remove it. What if we say no?": the rules that search found may answer what the table does not.
     has_question = reply.frame.kind != VERDICT and any(map(is_asking, sentences_of(typed_text)))
-    notes = [f"Closest rule: {rule.text}" for rule in reply.frame.passages[:LEADING_HITS] if has_question]
+    of_same_policy = [rule for rule in reply.frame.passages[:LEADING_HITS] if rule.address in table.sources]
+    notes = [f"Closest rule: {rule.text}" for rule in of_same_policy if has_question]
     notes += [*(f"`{row.demand}`: {row.text}" for row in table.known), " ".join(table.notes), *remarks(table)]
     notes += [f"Source: {address}" for address in table.sources]
     example = asked_demand._replace(demand=table.choose_example(likely_demand))

@@ -4,8 +4,8 @@ The deployment is today's system, with RHEL 8. The target is no fact, so the who
 `parsed_phrases`, marked by the source `_REQUEST`. `find_request` reads it again when a plan is made.
 """
 
-from supportable.ask.demands.cluster_software import keep_cluster_software
-from supportable.ask.deployments.reading import deployment_of_words, parse
+from supportable.ask.demands.cluster_software import parse_present
+from supportable.ask.deployments.reading import parse
 from supportable.change.plan_request.requested import RequestedPlan, read_request
 from supportable.errors import UsageError
 from supportable.evidence.names.descriptions import describe_values
@@ -21,7 +21,7 @@ def read_description(text: str, question: PolicyQuery) -> Deployment:
     """Return the system that a text describes, as it is before any upgrade that the text asks for."""
     requested = _read_upgrade(text, question)
     if requested is None:
-        return deployment_of_words(keep_cluster_software(text))
+        return parse_present(text).deployment
     deployment = requested.reading.deployment
     upgraded_fields = {*requested.target, *map(RELEASE_FIELD_OF.get, requested.target)}
     today = {field: value for field, value in deployment.node_views()[0].items() if field in upgraded_fields}
