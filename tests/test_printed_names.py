@@ -14,7 +14,7 @@ from supportable.facts.builds import builds_by_release, dotted
 from supportable.facts.fields import FIELDS, TOPICS
 from supportable.facts.vocabulary import SERIES
 
-DAY = "2026-12-31"
+DAY = "2027-01-02"
 REQUIRED = Path(__file__).parent / "inputs" / "required-parts"
 DAG = {"os": "Windows Server 2022", "topology": "DAG", "nodes": 4}
 ADVISOR = Advisor()
@@ -73,7 +73,9 @@ def test_each_name_of_a_feature_is_read_back(part):
         ("Exchange 15.2.2562.43", "You have RTM Jun26SU (9 June 2026). The newest"),
         ("Exchange 15.2.2562.17", "You have RTM (1 July 2025), perhaps with patches."),
         ("Exchange Server SE RTM Dec26HU", "You have RTM (1 July 2025), perhaps with patches."),
-        ("Exchange Server SE 15.2.2562.97", "You have unlisted build 15.2.2562.97. That is newer than"),
+        ("Exchange Server SE CU1", "You have CU1 (15.2.2956), perhaps with patches. The newest"),
+        ("Exchange Server SE 15.2.2956.3", "You have unlisted build 15.2.2956.3. The newest"),
+        ("Exchange Server SE 15.2.2956.97", "You have unlisted build 15.2.2956.97. That is newer than"),
     ],
 )
 def test_a_patch_keeps_the_yes_and_is_compared_with_the_newest(application, sentence):

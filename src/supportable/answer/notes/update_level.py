@@ -4,6 +4,7 @@ For "SQL Server 2022 CU12" it says: "You have CU12 (14 March 2024), perhaps with
 CU26 (16 July 2026)." A build is compared only with those of its own branch. Its `out` is the day of its release, if that is known.
 """
 
+import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
@@ -18,6 +19,7 @@ from supportable.formatting.words import day_in_words
 from supportable.policy.engine.compile import CODE_TRUE
 
 _LATEST_TWO = "latest-two-updates"
+_PATCHED_UPDATE = re.compile(r"(CU[0-9]+) \w*[SH]U\w*")
 
 
 class _InstalledBuild(NamedTuple):
@@ -79,7 +81,7 @@ def _identify_by_build(numbers: builds.BuildNumbers, table: builds.ReleaseBuilds
     if listed_build is not None and listed_build.numbers == numbers[: len(listed_build.numbers)]:
         return _InstalledBuild(listed_build, is_exact=True)
     if listed_build is not None and len(numbers) < len(listed_build.numbers):
-        return _InstalledBuild(listed_build, is_exact=False)
+        return _InstalledBuild(_without_patch(listed_build), is_exact=False)
     branch = next((build.branch for build in reversed(table.builds) if build.numbers < numbers), "")
     return _InstalledBuild(builds.Build(numbers, branch=branch), is_exact=True)
 
@@ -90,14 +92,14 @@ def _identify_by_update(known: Deployment, table: builds.ReleaseBuilds) -> _Inst
     if in_directory:
         first = table.find_listed(in_directory[0])
         unpatched = table.find_listed(in_directory[0][:3])
-        if unpatched is not None and in_directory[0] > unpatched.numbers:
+        if unpatched is not None and in_directory[0] > _without_patch(unpatched).numbers:
             # The directory never shows a patch, so this is the build of the files.
             return _identify_by_build(in_directory[0], table)
     elif table.levels[0] in known.values:
         first = _find_first_with_levels(known, table)
     else:
         return None
-    return None if first is None else _InstalledBuild(first, is_exact=False)
+    return None if first is None else _InstalledBuild(_without_patch(first), is_exact=False)
 
 
 def _find_first_with_levels(known: Deployment, table: builds.ReleaseBuilds) -> builds.Build | None:
@@ -107,6 +109,12 @@ def _find_first_with_levels(known: Deployment, table: builds.ReleaseBuilds) -> b
         if all(table.level(field, build) == known.values[field] for field in stated):
             return build
     return None
+
+
+def _without_patch(build: builds.Build) -> builds.Build:
+    """Return the cumulative update that a build patches. A table may list `CU1 SU2` before any source dates `CU1`."""
+    patched = _PATCHED_UPDATE.fullmatch(build.update)
+    return builds.Build(build.numbers[:3], patched[1], branch=build.branch) if patched else build
 
 
 def _as_update(build: builds.Build) -> Update:
