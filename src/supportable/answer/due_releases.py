@@ -39,7 +39,7 @@ from supportable.policy.engine.prechecks import load_newly_relevant
 from supportable.policy.engine.templates import placeholders_of
 from supportable.upgrades.catching_up import find_catch_up, is_behind
 from supportable.upgrades.releases import releases_for
-from supportable.upgrades.successors import extension_end
+from supportable.upgrades.successors import list_extension_ends
 from supportable.upgrades.unfinished import nodes_differ_in
 from supportable.verdict.waivers import WaiverStatus
 
@@ -297,12 +297,10 @@ def _context_after(before: RuleContext, waivers: Sequence[WaiverStatus], cache: 
 
 def _find_extension(due: _DueRelease, known: Deployment, as_of: str) -> Extension | None:
     """Return the offer that would continue support for a release, unless the system has it or cannot buy it."""
-    until = extension_end(due.field, due.nodes[0])
+    ends = [end for end in list_extension_ends(due.field, due.nodes[0]) if end >= as_of and end > (due.day or "")]
     if nodes_differ_in(known, due.field):
         # The nodes that are ahead need no extension.
         known = known.with_nodes(node for node in known.nodes if node.values.get(due.field) == due.nodes[0][due.field])
-    if until < as_of or until <= (due.day or ""):
-        return None
     for clause in due.rule.pack.clauses:
         if clause.offer is None or due.rule.clause.id not in clause.offer.lifts:
             continue
@@ -313,6 +311,7 @@ def _find_extension(due: _DueRelease, known: Deployment, as_of: str) -> Extensio
                 values_if_bought += atom.values
         if not values_if_bought or due.nodes[0].get(field, ABSENT) in values_if_bought:
             continue
-        if may_be_sold(clause, due.rule.pack, known, until):
+        # The pack's tables have only the end that was known on the day of `--known`.
+        if until := next((end for end in ends if may_be_sold(clause, due.rule.pack, known, end)), None):
             return Extension(clause.offer.name, until, field, name_of(field, values_if_bought[0]))
     return None

@@ -42,6 +42,12 @@ class Successor(NamedTuple):
     until: str
     extended_until: str
     """The last of all its ends. Some editions are supported until then."""
+    regular_until: str
+    """It is before `until` if a free phase follows, such as Debian LTS."""
+
+    def is_in_free_phase(self, day: str) -> bool:
+        """Return whether it is supported on a day, but past its regular support."""
+        return self.regular_until < day <= self.until
 
 
 def successors_of(field: str, node: KnownValues) -> Sequence[Successor]:
@@ -86,9 +92,12 @@ def releases_to_avoid(field: str, installed: Value | Absence | None, as_of: str)
 
 
 def list_advisable(field: str, node: KnownValues, as_of: str) -> list[Successor]:
-    """Return the successors that are out on a day and may be advised, in the order of `successors_of`."""
+    """Return the successors that are out on a day and may be advised, in the order of `successors_of`.
+
+    A release under Debian LTS may stay where it runs, but nobody is sent to it.
+    """
     avoided = releases_to_avoid(field, node.get(field), as_of)
-    released = (successor for successor in successors_of(field, node) if successor.out <= as_of)
+    released = (successor for successor in successors_of(field, node) if successor.out <= as_of and not successor.is_in_free_phase(as_of))
     return [successor for successor in released if dict(successor.facts).get(field) not in avoided]
 
 
@@ -97,16 +106,16 @@ def longest_lasting(field: str, node: KnownValues, as_of: str) -> Successor | No
     return next((successor for successor in list_advisable(field, node, as_of) if as_of <= successor.until), None)
 
 
-def extension_end(field: str, node: KnownValues) -> str:
-    """Return the last day of extended support for a node's release; empty if its entry has none."""
-    days = []
+def list_extension_ends(field: str, node: KnownValues) -> list[str]:
+    """Return each last day that was ever published for the extended support of a node's release, latest first."""
+    days: set[str] = set()
     for entry in _entries(field):
         if entry.value != node.get(field) or _EXTENDED not in entry.ends:
             continue
         is_ruled_out = any(cell.field in node and holds(cell, node[cell.field]) is FALSE for cell in entry.narrowed_by)
         if not is_ruled_out:
-            days.append(entry.ends[_EXTENDED][-1].until or "")
-    return max(days, default="")
+            days.update(period.until for period in entry.ends[_EXTENDED] if period.until)
+    return sorted(days, reverse=True)
 
 
 def is_in_support(field: str, release: object, as_of: str) -> bool:
@@ -191,4 +200,5 @@ def _make_successor(name: str, facts: dict[str, Value], entry: DatedRelease) -> 
     # A vendor may move an end. The last date that it published counts.
     ends = {kind: history[-1].until or NO_DATE for kind, history in entry.ends.items()}
     until = ends.get(name_end_of_support(entry)) or min(ends.values(), default=NO_DATE)
-    return Successor(name, tuple(facts.items()), entry.out, until, extended_until=max(ends.values(), default=NO_DATE))
+    extended_until = max(ends.values(), default=NO_DATE)
+    return Successor(name, tuple(facts.items()), entry.out, until, extended_until, regular_until=ends.get(_SUPPORT, until))
