@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from installed_later import LATER_DAY, read_as_installed_later
 from supportable.policy.folders import installed_dates
 from supportable.policy.folders.installed_dates import PROGRAMS, apply_corrections, files_in_use, read_replacements
 from supportable.policy.folders.installed_programs import read_renewed_programs
@@ -44,6 +45,17 @@ def test_the_newer_of_the_installed_and_the_shipped_file_is_used(installed, monk
 
     assert find_latest_day(installed[file].texts[file].encode()) == INSTALLED_ON
     assert find_latest_day(in_use) == max(INSTALLED_ON, find_latest_day((SHIPPED / file).read_bytes()))
+
+
+def test_installed_releases_that_are_newer_than_the_shipped_ones_stay_in_use(stored, monkeypatch):
+    file = "postgresql-lifecycle/vocabulary/postgresql-releases.yaml"
+    updates = apply_corrections(read_as_installed_later(stored / "dates.json"))
+    monkeypatch.setattr(installed_dates, "_replacements_in_use", lambda: updates)
+
+    in_use = dict(files_in_use(SHIPPED / file.partition("/")[0]))[file]
+
+    assert find_latest_day(in_use) == LATER_DAY
+    assert b'"postgresql-39"' in in_use
 
 
 def test_the_newer_of_the_installed_and_the_shipped_cycles_are_used(installed):

@@ -15,11 +15,3 @@ overrides:
      source: "Ubuntu project documentation, List of releases, commit 67ba22fcebbc: May 2031; the day is from distro-info-data"}
   - {product: ubuntu, release: "18.04", date: extended, instead_of: "2028-04-01",
      source: "Ubuntu project documentation, List of releases, commit 67ba22fcebbc: April 2028; the day is from distro-info-data"}
-
-# Released files in which only overrides and short-term releases have changed since, with their fingerprints (`files/cache.py`)
-# before and after. Dates that users installed for the earlier file stay in use, and get those changes.
-corrected_files:
-  - {file: canonical-ubuntu-lifecycle/vocabulary/ubuntu-releases.yaml, before: "9085eaf529bc8649", after: "9279e769a9f30f06"}
-  - {file: canonical-ubuntu-lifecycle/vocabulary/ubuntu-releases.yaml, before: "eac853536300adcb", after: "9279e769a9f30f06"}
-  - {file: oracle-lifecycle/vocabulary/mysql-releases.yaml, before: "dbe648383be9ef3a", after: "95e0f040b8767a24"}
-  - {file: mariadb-lifecycle/vocabulary/mariadb-releases.yaml, before: "8b170469def1ba96", after: "5e04482e0ad51818"}

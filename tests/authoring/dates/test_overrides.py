@@ -6,16 +6,17 @@ from pathlib import Path
 
 import pytest
 
+from installed_later import read_as_installed_later
 from supportable import Advisor
 from supportable.authoring.dates.commands import merge_source, unused_dates
 from supportable.authoring.dates.merging import DifferenceKind
 from supportable.authoring.dates.source import read_source
 from supportable.policy.folders.date_overrides import read_overrides
 from supportable.policy.folders.entry_files import ReleaseFile, end_of
-from supportable.policy.folders.installed_dates import apply_corrections, read_replacements, serialise_updates
+from supportable.policy.folders.installed_dates import apply_corrections, serialise_updates
 from supportable.policy.folders.pack_files import SHIPPED
 
-DAY = "2026-12-31"
+DAY = "2027-01-05"
 INSTALLED = Path(__file__).parents[2] / "inputs" / "dates-installed-by-0c9d3b25.json"
 """It has endoflife.date's ends for Ubuntu, and an invented Ubuntu 28.04."""
 CORRECTED = {("22.04", "support"): "2027-06-01", ("26.04", "support"): "2031-05-29", ("18.04", "extended"): "2028-04-26"}
@@ -44,7 +45,7 @@ def test_ubuntu_22_04_lasts_until_june(day, group):
 
 @pytest.mark.parametrize("file", [None, INSTALLED], ids=["first update", "after 0c9d3b25"])
 def test_an_update_keeps_and_lists_the_corrections(source, file):
-    installed = apply_corrections(read_replacements(file))
+    installed = apply_corrections(read_as_installed_later(file))
     update = merge_source(read_source(source), [SHIPPED / "canonical-ubuntu-lifecycle"], installed, today=DAY, confirmed=False)
     (replacement,) = update.replacements
     entries = {entry["row"]: entry for entry in ReleaseFile(replacement.texts[replacement.file]).entries}
@@ -53,18 +54,19 @@ def test_an_update_keeps_and_lists_the_corrections(source, file):
     assert {(row, end): end_of(entries[row], end) for row, end in CORRECTED} == CORRECTED
     assert kept == {override for override in read_overrides() if override.product == "ubuntu"}
     assert ("28.04" in entries) == (file is not None)
-    assert unused_dates(file, ()) == ""
 
 
-def test_dates_for_any_other_version_of_the_file_stay_unused():
-    other = read_replacements(INSTALLED)[0]._replace(made_from="0" * 16)
-    assert apply_corrections([other]) == (other,)
+def test_dates_for_another_version_of_the_file_are_used_only_if_they_are_newer(tmp_path):
+    (tmp_path / "later.json").write_text(serialise_updates(read_as_installed_later(INSTALLED)))
+
+    assert unused_dates(tmp_path / "later.json", ()) == ""
+    assert "canonical-ubuntu-lifecycle" in unused_dates(INSTALLED, ())
 
 
 @pytest.mark.system("uses installed dates, which compiles all packs again")
 def test_dates_installed_before_a_correction_stay_in_use_and_get_it(process, tmp_path):
-    with_mysql = read_replacements(INSTALLED.with_name("dates-installed-by-32a89f70.json"))
-    (tmp_path / "dates.json").write_text(serialise_updates((*read_replacements(INSTALLED), *with_mysql)))
+    with_mysql = read_as_installed_later(INSTALLED.with_name("dates-installed-by-32a89f70.json"))
+    (tmp_path / "dates.json").write_text(serialise_updates((*read_as_installed_later(INSTALLED), *with_mysql)))
     run = partial(process, SUPPORTABLE_DATES=str(tmp_path / "dates.json"), SUPPORTABLE_CACHE=str(tmp_path / "cache"))
     for release, end in (("22.04", "1 June 2027"), ("28.04", "1 December 2038")):
         (tmp_path / "a.yaml").write_text(f"os: Ubuntu {release}\nnodes: 3\n")

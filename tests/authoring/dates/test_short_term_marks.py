@@ -5,7 +5,8 @@ from pathlib import Path
 
 import pytest
 
-from supportable.authoring.dates.commands import merge_source, unused_dates
+from installed_later import read_as_installed_later
+from supportable.authoring.dates.commands import merge_source
 from supportable.authoring.dates.merging import DifferenceKind
 from supportable.authoring.dates.source import read_source
 from supportable.authoring.importing.life_cycle_files import read_tree
@@ -13,7 +14,7 @@ from supportable.authoring.importing.life_cycle_tables import release_entries
 from supportable.authoring.importing.life_cycles import parse_life_cycle
 from supportable.files.yaml_checks import Problems
 from supportable.policy.folders.entry_files import ReleaseFile
-from supportable.policy.folders.installed_dates import apply_corrections, read_replacements
+from supportable.policy.folders.installed_dates import apply_corrections
 from supportable.policy.folders.pack_files import SHIPPED
 
 DAY = "2027-01-02"
@@ -60,8 +61,7 @@ def test_an_import_sets_the_same_marks(reply):
 
 
 def test_dates_installed_before_the_mark_get_it_and_the_missing_releases():
-    [replacement] = [each for each in apply_corrections(read_replacements(INSTALLED)) if "mysql" in each.file]
+    [replacement] = [each for each in apply_corrections(read_as_installed_later(INSTALLED)) if "mysql" in each.file]
     shipped = read_marks((SHIPPED / replacement.file).read_text())
 
     assert read_marks(replacement.texts[replacement.file]) == {**shipped, "26.7": True, "26.10": True}
-    assert unused_dates(INSTALLED, ()) == ""

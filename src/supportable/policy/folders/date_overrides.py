@@ -1,5 +1,6 @@
 """The dates in which a vendor's own page overrides endoflife.date: `packs/life-cycle-overrides.yaml`."""
 
+from collections.abc import Sequence
 from typing import NamedTuple
 
 import yaml
@@ -23,43 +24,45 @@ class Override(NamedTuple):
 
 def read_overrides() -> list[Override]:
     """Return the overrides of all products."""
-    entries = _read_table("overrides")
+    entries = yaml.load(OVERRIDES.read_bytes(), LOADER)["overrides"]  # noqa: S506 - this loader makes only text
     return [Override(entry["product"], entry["release"], entry["date"], entry["instead_of"], entry["source"]) for entry in entries]
 
 
-def is_correction(file: str, *, before: str, after: str) -> bool:
-    """Return whether the versions of a file with these fingerprints differ only in what `copy_corrections` copies."""
-    return {"file": file, "before": before, "after": after} in _read_table("corrected_files")
-
-
 def copy_corrections(shipped_text: str, installed_text: str) -> str:
-    """Return an installed file of releases with the overridden dates and the short-term releases of the shipped one."""
+    """Return an installed file of releases with the overridden dates of the shipped one, and with all else that it lacks."""
     shipped, installed = ReleaseFile(shipped_text), ReleaseFile(installed_text)
-    for override in read_overrides():
-        if override.product == shipped.source["product"]:
-            corrected = _find_dates(shipped, override)[override.date]
-            _find_dates(installed, override)[override.date] = corrected
-    if any(SHORT_TERM in entry for entry in shipped.entries):
-        _add_short_term(shipped, installed)
+    overrides = [override for override in read_overrides() if override.product == shipped.source["product"]]
+    originals = {_identify(entry): entry for entry in shipped.entries}
+    lacks_marks = _has_short_term(shipped) and not _has_short_term(installed)
+    for entry in installed.entries:
+        original = originals.pop(_identify(entry), None)
+        if original is not None:
+            _copy_dates(original, entry, overrides)
+        if lacks_marks and _is_short_term(entry, original):
+            entry[SHORT_TERM] = "true"
+    installed.entries += originals.values()
     return installed.text
 
 
-def _add_short_term(shipped: ReleaseFile, installed: ReleaseFile) -> None:
-    """Mark the short-term releases in a file that an older version installed. For releases that are not shipped, the dates decide."""
-    not_installed = {entry["id"]: entry for entry in shipped.entries}
-    for entry in installed.entries:
-        original = not_installed.pop(entry["id"], None)
-        is_short_term = SHORT_TERM in original if original else may_be_short_term(entry[OUT], end_of(entry, "support"))
-        if is_short_term:
-            entry[SHORT_TERM] = "true"
-    installed.entries += not_installed.values()
+def _identify(entry: ReleaseEntry) -> tuple[str | None, ...]:
+    return entry.get("id"), entry.get("release"), entry.get("row")
 
 
-def _find_dates(file: ReleaseFile, override: Override) -> ReleaseEntry:
-    """Return the mapping that has the date: the release's entry for `out`, and otherwise its ends."""
-    entry = next(entry for entry in file.entries if override.release in (entry.get("row"), entry.get("release")))
-    return entry if override.date in entry else entry["ends"]
+def _copy_dates(original: ReleaseEntry, entry: ReleaseEntry, overrides: Sequence[Override]) -> None:
+    """Give an installed entry the ends that it lacks, since rules may refer to them, and the vendor's dates."""
+    wrong_dates = {(override.date, override.instead_of) for override in overrides}
+    if (OUT, entry.get(OUT)) in wrong_dates:
+        entry[OUT] = original[OUT]
+    for end, dates in original.get("ends", {}).items():
+        ends = entry.setdefault("ends", {})
+        if end not in ends or (end, end_of(entry, end)) in wrong_dates:
+            ends[end] = dates
 
 
-def _read_table(key: str) -> list[dict[str, str]]:
-    return list(yaml.load(OVERRIDES.read_bytes(), LOADER).get(key, ()))  # noqa: S506 - this loader makes only text
+def _has_short_term(file: ReleaseFile) -> bool:
+    return any(SHORT_TERM in entry for entry in file.entries)
+
+
+def _is_short_term(entry: ReleaseEntry, original: ReleaseEntry | None) -> bool:
+    """Return whether a release that a version without marks installed is short-term. If it is not shipped, its dates decide."""
+    return SHORT_TERM in original if original else may_be_short_term(entry[OUT], end_of(entry, "support"))

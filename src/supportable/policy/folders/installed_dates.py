@@ -1,12 +1,13 @@
 """The dates installed by `supportable policy update --dates`: newer versions of the files in which packs date their releases.
 
-Each is read in place of exactly the file that it was made from. So it never masks a pack whose dates have changed since.
-If a built-in pack was only corrected, the installed dates stay in use, and get the corrections too.
+Each is read in place of the file that it was made from. If a built-in file has changed since, the one with the newer dates is used.
+Installed dates that stay in use get the built-in file's corrections, and the releases that they lack.
 
 The same file has the renewed cycles of the common programs, under the name `PROGRAMS` (`installed_programs.py`).
 """
 
 import os
+import re
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
 from pathlib import Path
@@ -19,6 +20,7 @@ from supportable.policy.folders.updates import updates_folder
 DATES_VARIABLE = "SUPPORTABLE_DATES"
 PROGRAMS = "program_dates/cycles.yaml"
 _FORMAT = "supportable/dates/1"
+_SOURCE_DAY = r'(?m)^dates_from: .*\bas_of: "([0-9-]{10})'
 
 
 class DateUpdate(NamedTuple):
@@ -76,7 +78,7 @@ def installed_dates() -> tuple[DateUpdate, ...]:
 
 
 def apply_corrections(updates: Iterable[DateUpdate]) -> tuple[DateUpdate, ...]:
-    """Return the updates as if they had been installed after the corrections to the built-in packs."""
+    """Return the updates, those with newer dates than the built-in packs as if they had been installed for these."""
     return tuple(map(_correct, updates))
 
 
@@ -89,13 +91,19 @@ def _correct(update: DateUpdate) -> DateUpdate:
     current = fingerprint(shipped)
     if current == update.made_from:
         return update
-    # Imported lazily for fast startup: it needs YAML.
-    from supportable.policy.folders.date_overrides import copy_corrections, is_correction
-
-    if not is_correction(name, before=update.made_from, after=current):
+    if _read_source_day(update.texts[name]) <= _read_source_day(shipped.decode()):
         return update
+    # Imported lazily for fast startup: it needs YAML.
+    from supportable.policy.folders.date_overrides import copy_corrections
+
     text = copy_corrections(shipped.decode(), update.texts[name])
     return DateUpdate(name, current, {**update.texts, name: text})
+
+
+def _read_source_day(text: str) -> str:
+    """Return the day on which a file of releases was compared with endoflife.date. A file of builds has none."""
+    match = re.search(_SOURCE_DAY, text)
+    return match[1] if match else ""
 
 
 @cache
