@@ -164,7 +164,6 @@ def test_one_more_fault_never_makes_a_gate_pass(sweep):
     [
         WINDOWS | {"hypervisor": "vSphere 7"},
         WINDOWS | {"hypervisor": "vSphere 7", "os": "Windows Server 2019", "product": "SQL Server 2016 SP3", "extended_support": "ESU"},
-        PACEMAKER | {"os": "Debian 12", "nodes": NODES},
         WINDOWS | {"product": "Exchange Server SE", "cluster": "Veritas Cluster Server"},
         {"os": "Debian 12", "cluster": "none", "hypervisor": "vSphere 7"},
     ],

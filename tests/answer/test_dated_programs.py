@@ -33,7 +33,7 @@ PLACES = [
 ENDS = {
     "Tomcat 8.5.100": ("Apache Tomcat 8.5", "2024-03-31", "Apache Tomcat 11.0"),
     ".NET 6": (".NET 6", "2024-11-12", ".NET 10"),
-    "Veeam Backup & Replication 11": ("Veeam Backup & Replication 11", "2024-02-01", "Veeam Backup & Replication 13"),
+    "Veeam Backup & Replication 11": ("Veeam Backup & Replication 11", "2024-02-29", "Veeam Backup & Replication 13"),
 }
 
 

@@ -63,11 +63,11 @@ def test_time_is_short_60_days_before_an_end_for_a_new_cluster_and_else_30(advis
 
 
 def test_all_that_is_due_moves_with_a_new_cluster(advisor):
-    """MariaDB alone could be upgraded in place, but the cluster is replaced anyway."""
-    facts = {"application": "MariaDB 10.5", "type": "Galera Cluster", "os": "Debian 12", "nodes": 3}
+    """MariaDB alone could be upgraded in place, but the cluster is replaced anyway, and not by one under Debian LTS."""
+    facts = {"application": "MariaDB 10.5", "type": "Galera Cluster", "os": "Debian 11", "nodes": 3}
     fixes = {problem.move for problem in advisor.check(facts, **DATES).answer.findings}
 
-    assert fixes == {"Migrate to a new cluster: MariaDB 12.3 on Debian 13."}
+    assert fixes == {"Migrate to a new cluster: MariaDB 11.8 on Debian 13."}
 
 
 def test_the_hosts_that_are_behind_are_named(advisor):

@@ -106,7 +106,7 @@ def test_a_waived_rule_is_not_an_alert(check):
 
 @pytest.mark.parametrize("each", [(), ("--each",)])
 def test_a_gate_that_accepts_limited_support_says_what_else_fails(command, tmp_path, each):
-    (tmp_path / "d.yaml").write_text("os: Debian 12\n")
+    (tmp_path / "d.yaml").write_text("os: Debian 13\nhypervisor: vSphere 7\n")
 
     run = command("check", *each, "d.yaml", *ACTION, "--as-of", "2026-12-18", "-o", "out.xml", "-o", "out.sarif", cwd=tmp_path)
 

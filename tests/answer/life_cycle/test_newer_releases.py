@@ -85,7 +85,7 @@ def test_other_numbers_are_not_called_newer(name):
 
 
 def test_builds_years_and_counts_are_not_called_newer():
-    names = ["MySQL 57", "MySQL 3306", "MySQL 36.50", "Exchange 2025", "Exchange 15.20.8000.1", "SQL Server 19.1.56.0", "SAP HANA 2.00.089"]
+    names = ["MySQL 57", "MySQL 3306", "MySQL 38.50", "Exchange 2025", "Exchange 15.20.8000.1", "SQL Server 19.1.56.0", "SAP HANA 2.00.089"]
 
     assert [name for name in names if answer({"application": name, "notes": "MySQL 36.10 by 2037"}).remarks.newer_releases] == []
 

@@ -35,7 +35,7 @@ def edited(name, folder, old, new):
     return copy
 
 
-@pytest.mark.parametrize(("name", "newest"), [("sql-never-patched", "CU32"), ("exchange-never-patched", "SU (")])
+@pytest.mark.parametrize(("name", "newest"), [("sql-never-patched", "CU32"), ("exchange-never-patched", "CU1 SU2 (")])
 def test_a_server_that_was_never_patched_is_supported_with_a_note(answer, command, name, newest):
     """The short answer shows the note."""
     found = answer(INPUTS / name)

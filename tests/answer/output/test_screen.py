@@ -85,12 +85,12 @@ def test_unrecognised_words_count_in_every_kind_of_check(advisor):
 
 
 def test_the_phases_of_one_ended_release_are_one_problem(advisor):
-    advice = advisor.ask("2 nodes, Debian 11, Pacemaker", **DAY)
+    advice = advisor.ask("3 nodes, ESXi 6.7, vSphere HA", **DAY)
     text = advice.render("text")
 
     assert len(advice.answer.findings) == 2 and text.count("  Fix ") == 1
-    assert "ended on 31 August 2026" in text and "ended 31 August 2026" in text
-    assert "14 August 2024" in " ".join(advice.render("markdown").split())
+    assert "ended on 15 November 2023" in " ".join(text.split()) and "ended 15 November 2023" in text
+    assert "15 October 2022" in " ".join(advice.render("markdown").split())
 
 
 @pytest.mark.parametrize("form", ["text", "markdown", "html"])

@@ -97,15 +97,15 @@ def test_support_through_a_purchase_names_the_offer():
 
 
 @pytest.mark.parametrize(
-    ("facts", "said"),
+    ("facts", "day", "said"),
     [
-        (SYSTEMS["exchange-se"] | {"workload.cumulative_update": 1}, "that update was announced"),
-        (SYSTEMS["rhel"] | {"nodes.os.minor_release": 4}, "updates for RHEL 9.4 ended"),
+        (SYSTEMS["exchange-se"] | {"workload.cumulative_update": 2}, "2027-01-02", "that update was announced"),
+        (SYSTEMS["rhel"] | {"nodes.os.minor_release": 4}, DAY, "updates for RHEL 9.4 ended"),
     ],
 )
-def test_a_caveat_is_shown_and_is_not_an_assumption(facts, said):
+def test_a_caveat_is_shown_and_is_not_an_assumption(facts, day, said):
     """A supported answer mentions an update that is only announced or a minor release without fixes; every assumption has a field."""
-    found = answer(facts)
+    found = answer(facts, day)
 
     assert found.status == "supported" and said.lower() in summary_of(found).lower()
     assert all(assumption.fields for assumption in found.assumed)

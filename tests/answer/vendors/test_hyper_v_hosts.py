@@ -38,7 +38,7 @@ def test_the_end_of_the_hosts_is_a_next_step(name):
         ("Windows Server 2019 Hyper-V", "rolling"),
         ("Windows Server 2025 Hyper-V", "new-cluster"),
     ]
-    assert answer.policy_data.dates_as_of == "2026-08-22"
+    assert answer.policy_data.dates_as_of == "2027-01-02"
 
 
 def test_the_end_of_the_hosts_lowers_their_own_row():

@@ -196,14 +196,14 @@ def test_a_supported_answer_notes_that_fixes_for_the_minor_release_have_ended(an
 
 
 def test_a_community_system_is_judged_by_its_own_life_cycle(answer_for):
-    """Red Hat's cluster policy does not apply to a rebuild, even without fencing; Debian LTS is limited support."""
+    """Red Hat's cluster policy does not apply to a rebuild, even without fencing; Debian under its LTS has not ended."""
     for system, status in (
         ("Rocky Linux 9.8", "not-covered"),
         ("AlmaLinux 8.10", "not-covered"),
         ("CentOS Stream 9", "not-covered"),
         ("CentOS Stream 8", "not-supported"),
         ("CentOS 7.9", "not-supported"),
-        ("Debian 12", "limited"),
+        ("Debian 12", "not-covered"),
         ("Debian 11", "not-supported"),
     ):
         answer = answer_for(system, cluster=", fencing_enabled: false")

@@ -16,3 +16,5 @@ rewritten:
   microsoft-lifecycle-data.exchange-mainstream.mainstream-support: ["7fef42abba7f", "0c817d65e79f"]
   microsoft-lifecycle-data.windows-mainstream.mainstream-support: ["aa49407493af", "9d6c8543dd8b"]
   chitpro-2005-10-25.exchange-5.5: ["14e25288d7ad", "ac7b3b53ee46"]
+  css-exchange-health-checker.no-such-update: ["f983bcc19398", "9de97474fa74"]
+  exchange-build-numbers.announced: ["f7d37d414dd0", "63eb5d8368b5"]

@@ -157,3 +157,4 @@ rewritten:
   kb5122767.released: ["c846657cb075", "9f3602913f74"]
   sql-linux-installation.platforms: ["4b1d089c02c6", "01c07b8e6f49"]
   sql-linux-installation.updates: ["d86502596659", "17a9752b3d0d"]
+  sql-server-latest-updates.no-such-update: ["6cf113d32f6a", "7b19ce3f6dc2"]
