@@ -48,7 +48,7 @@ def list_all_end_days() -> set[str]:
 
 
 def _list_days(cycles: Iterable[Cycle]) -> set[str]:
-    days = set()
+    days: set[str] = set()
     for cycle in cycles:
         days.update((cycle.end, cycle.extended, find_last_day_built(cycle)))
         if cycle.doubted_from:

@@ -128,7 +128,7 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
     status = decide_status(assessment)
     mentions = (*_list_doubtful_programs(assessment), *_judge_mentions(assessment, as_of=as_of))
     doubted_releases = _list_doubted_releases(assessment)
-    release_doubts = [release.doubt for release in (*doubted_releases, *mentions)]
+    release_doubts = [release.doubt for release in doubted_releases] + [mention.doubt for mention in mentions]
     if release_doubts and status is Status.SUPPORTED:
         status = Status.OPEN
     problems = _list_problems(assessment, as_of=as_of)
