@@ -10,13 +10,14 @@ import pytest
 from cases import FULL, at, duties, opened, recorded
 from shipped import CACHE
 from supportable.ask.system_description import read_description
-from supportable.case.casework import CaseOpening, open_case, store_at
+from supportable.case.casework import CaseOpening, open_case
 from supportable.case.duties.actions import CUSTOMER, PROVIDER, REMOVAL_REQUESTS
 from supportable.case.duties.ruling import Allowed, ruling_on
 from supportable.case.letters.letter_due import choose_letter
 from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RecordTrials
 from supportable.case.log.compliance import find_compliance_problems
 from supportable.case.log.state import ledger_of
+from supportable.case.stores.places import open_store
 from supportable.policy.question import PolicyQuery
 
 DAY = "2026-12-29"
@@ -52,7 +53,7 @@ def test_a_case_never_proposes_to_comply_with_a_forbidden_demand(system, tmp_pat
     """Whatever was recorded, such a step needs a demand that `advise` does not forbid. A proposed objection can be written."""
     question = PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
     reading = read_description(f"{system} with Veritas Cluster Server", question)
-    store = store_at(str(tmp_path / "cases.sqlite"))
+    store = open_store(str(tmp_path / "cases.sqlite"))
     new = open_case(store, CaseOpening(reading, "Databases dismount", question, related="yes"), at(0))
     store.close()
     choices, objections, complied = random.Random(1), 0, 0

@@ -18,8 +18,8 @@ import pytest
 import time_machine
 
 from shipped import shipped_packs
-from supportable.case.casework import store_at
 from supportable.case.loading import load_case
+from supportable.case.stores.places import open_store
 
 FOLDER = Path(__file__).parents[1] / "scenarios" / "cases"
 STORIES = sorted(FOLDER.glob("*.txt"))
@@ -38,7 +38,7 @@ def fixed_date():
 
 def status_lines(case: str) -> list[str]:
     """Return a short summary of the current results of `next` and `conduct`."""
-    store = store_at(os.environ["SUPPORTABLE_STORE"])
+    store = open_store(os.environ["SUPPORTABLE_STORE"])
     found = load_case(store, case, Path(os.environ["SUPPORTABLE_CACHE"]))
     store.close()
     lines = []

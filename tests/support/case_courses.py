@@ -25,6 +25,7 @@ from supportable.case.log.next_step import NextStep
 from supportable.case.log.record_details import REPRODUCTIONS
 from supportable.case.log.state import ledger_of
 from supportable.case.output import brief
+from supportable.case.stores.places import open_store
 from supportable.facts.truth import FALSE
 
 DAY = "2026-12-30"
@@ -97,7 +98,7 @@ class Desk:
             self.run("import", str(folder / "c.jsonl"))
         else:
             self.run("open", system, "--name", "c", "--issue", "It stops", "--as-of", DAY, "--known", DAY, "--at", NOW)
-        with closing(casework.store_at(self._store)) as store:
+        with closing(open_store(self._store)) as store:
             case = load_case(store, "c", CACHE)
         case = case._replace(log=case.log[:1], ledger=ledger_of(case.log[:1]))
         # Most of a vendor's duties are for other systems, and would be passed over at every step.

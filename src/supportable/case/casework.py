@@ -26,7 +26,6 @@ from supportable.case.log.commands import make_event, make_opening_event
 from supportable.case.log.events import Event, canonical_json
 from supportable.case.log.state import ledger_of
 from supportable.case.stores import files
-from supportable.case.stores.places import open_store
 from supportable.case.stores.store import CaseStore, Erasure
 from supportable.case.stores.store import verify_case as verify_stored
 from supportable.case.summaries import summarise_case
@@ -297,8 +296,3 @@ def import_case(store: CaseStore, path: Path, cache: Path | None = None) -> file
     except OSError as error:
         hint = "specify a file written by `supportable case export`"
         raise UsageError(f"`{path}` cannot be read: {reason_of(error)}", hint=hint) from None
-
-
-def store_at(where: str) -> CaseStore:
-    """Open a case store."""
-    return open_store(where)

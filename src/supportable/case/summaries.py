@@ -22,7 +22,7 @@ from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.errors import SupportableError
 from supportable.redaction.text import redact
 
-SUMMARY_VERSION = 9
+SUMMARY_VERSION = 10
 """Raise it when a stored case can get another next step than the one in its summary."""
 
 

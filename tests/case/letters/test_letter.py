@@ -20,6 +20,7 @@ from supportable.case.letters.letter_parts import person_from
 from supportable.case.loading import load_case
 from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntry, RetractEntry
 from supportable.case.log.state import ledger_of
+from supportable.case.stores.places import open_store
 from supportable.cli.case.shared import pack_cache
 
 MAIL = Path(__file__).parents[2] / "scenarios" / "cases" / "mail.yaml"
@@ -37,7 +38,7 @@ def act(name: str, party: str = "microsoft") -> PerformAct:
 def enter(typed):
     """Open the case `c`; each call adds entries to it, and returns it."""
     typed(OPEN)
-    with closing(casework.store_at("cases.sqlite")) as store:
+    with closing(open_store("cases.sqlite")) as store:
         case = load_case(store, "c", pack_cache())
 
         def add(*commands):

@@ -19,6 +19,7 @@ from supportable.case.log.command_types import CloseCase, PerformAct, RecordEntr
 from supportable.case.log.state import reproduction_of
 from supportable.case.output.reports import reporter
 from supportable.case.rehearsal import rehearsal_setup
+from supportable.case.stores.places import open_store
 from supportable.case.words import describe_event, party_name
 from supportable.formatting.words import printable
 from supportable.policy.question import PolicyQuery
@@ -60,7 +61,7 @@ def hostile_deployment(folder: Path) -> Path:
 def stored_case(tmp_path_factory):
     """Yield a case and its store, with hostile text in every free-text field, policy violations and trials."""
     folder = tmp_path_factory.mktemp("cases")
-    store = casework.store_at(str(folder / "cases.sqlite"))
+    store = open_store(str(folder / "cases.sqlite"))
     file = hostile_deployment(folder)
     opening = CaseOpening((str(file),), HOSTILE, PolicyQuery(documents=("KB810986",), as_of=DAY, known=DAY), "yes", when=AT)
     case = casework.open_case(store, opening, AT)

@@ -8,6 +8,7 @@ from supportable.case import casework
 from supportable.case.entries import now_in_utc
 from supportable.case.loading import load_case
 from supportable.case.log.command_types import RecordEntry, RecordReply
+from supportable.case.stores.places import open_store
 from supportable.cli.case.shared import pack_cache
 
 MAIL = Path(__file__).parents[2] / "scenarios" / "cases" / "mail.yaml"
@@ -18,7 +19,7 @@ def test_a_ticket_has_what_its_system_needs_and_fits_its_fields(typed):
     long = "line\r\n😀😀😀 " * 400
     typed(f"case open {MAIL} --name c --issue '{long}' --as-of 2009-03-02")
     notes = [RecordEntry("note", "customer", now_in_utc(), {"text": f"note {number} {long}"}) for number in range(12)]
-    with closing(casework.store_at("cases.sqlite")) as store:
+    with closing(open_store("cases.sqlite")) as store:
         casework.record_entries(
             store,
             load_case(store, "c", pack_cache()),

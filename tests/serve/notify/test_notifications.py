@@ -14,6 +14,7 @@ from shipped import CACHE
 from supportable.answer.endings import Ending
 from supportable.case import casework
 from supportable.case.log.command_types import EntryDetails, RecordEntry
+from supportable.case.stores.places import open_store
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
 from supportable.serve.access import people
@@ -295,7 +296,7 @@ def test_cases_reach_their_assignee_only_at_an_allowed_address_and_if_they_may_s
     for name, email, group in (("Ann", "ann@example.com", "red"), ("Bo", "bo@example.com", "blue"), ("Cy", "cy@example.org", "red")):
         people.record(database, people.Person(name, name, email, (group,)))
     question = PolicyQuery(as_of="2009-06-30", known=clock.today(), cache=CACHE)
-    with closing(casework.store_at(str(tmp_path / "cases.sqlite"))) as cases:
+    with closing(open_store(str(tmp_path / "cases.sqlite"))) as cases:
 
         def scanned():
             scans.scan_cases(database, cases)

@@ -14,6 +14,7 @@ from shipped import CACHE
 from supportable.ask.system_description import read_description
 from supportable.case import casework
 from supportable.case.log.command_types import EntryDetails
+from supportable.case.stores.places import open_store
 from supportable.policy.question import PolicyQuery
 
 pytestmark = pytest.mark.system("runs whole cases through a console")
@@ -187,7 +188,7 @@ def test_the_list_shows_the_present_step_of_a_case_that_an_earlier_version_store
     )
     question = PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
     opening = casework.CaseOpening(read_description("Exchange SE with SIOS LifeKeeper", question), "Hangs", question, name="earlier")
-    with closing(casework.store_at(str(console.store))) as store:
+    with closing(open_store(str(console.store))) as store:
         case = casework.open_case(store, opening, f"{DAY}T00:00:00Z", EntryDetails())
         assert "an old step" in str(store.cases())
     shown = words(console.pages.get("/cases")).lower()

@@ -134,7 +134,6 @@ def remove_failed_reproduction(text: str) -> str:
     >>> remove_failed_reproduction("They could not reproduce it on a DAG and sent us away.")
     'They said it and sent us away.'
     """
-
     return _OWN_TEST.sub(lambda match: f"said{match['issue']}" if _is_supports_test(match) else match[0], text)
 
 

@@ -11,7 +11,7 @@ from typing import NamedTuple
 from supportable.evidence.phrases.matching import Fields
 from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fields import FIELDS
-from supportable.policy.tables.defaults import Default, defaults, traps
+from supportable.policy.tables.defaults import Default, defaults, normalise_wording, traps
 
 _CLAUSE = re.compile(r"(?i)[,;.?] +(?:and )?(?:that )?(?=((?:[^,;.?]|\.(?=\S))+)(?:[,;.]|$))")
 """A separator, and in group 1 the clause after it: ", and fencing is enabled". A dot within a number ends no clause."""
@@ -32,7 +32,7 @@ def find_repeated_conditions(text: str) -> list[RepeatedCondition]:
     """Return the clauses of a text that an answer could have printed."""
     conditions = []
     for clause in _CLAUSE.finditer(text):
-        facts = _facts_by_words().get(_normalise(clause[1]))
+        facts = _facts_by_words().get(normalise_wording(clause[1]))
         if facts is not None:
             conditions.append(RepeatedCondition(clause[1].strip(), clause.start(), clause.end(1), facts))
     return conditions[:_CLAUSES_MAX]
@@ -55,10 +55,10 @@ def _facts_by_words() -> dict[str, Fields]:
     by_words: dict[str, list[tuple[Default, Iterable[str]]]] = {}
     for entry in defaults():
         if entry.question and entry.values:
-            by_words.setdefault(_normalise(entry.says), []).append((entry, entry.values))
-            by_words.setdefault(_normalise(entry.if_so), []).append((entry, [entry.subject]))
+            by_words.setdefault(normalise_wording(entry.says), []).append((entry, entry.values))
+            by_words.setdefault(normalise_wording(entry.if_so), []).append((entry, [entry.subject]))
     by_words.pop("", None)
-    trap_wordings: dict[str, Fields] = {_normalise(trap.says): {} for trap in traps()}
+    trap_wordings: dict[str, Fields] = {normalise_wording(trap.says): {} for trap in traps()}
     return trap_wordings | {words: _agree_on_facts(entries) for words, entries in by_words.items()}
 
 
@@ -73,7 +73,3 @@ def _agree_on_facts(entries: Sequence[tuple[Default, Iterable[str]]]) -> Fields:
         if field in FIELDS and FIELDS[field].kind != "integer":
             facts[field] = usual_values[0]
     return facts
-
-
-def _normalise(words: str) -> str:
-    return " ".join(words.casefold().replace("\u2019", "'").split())

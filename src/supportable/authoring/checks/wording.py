@@ -16,6 +16,7 @@ from collections.abc import Iterator, Sequence
 from supportable.authoring.checks.flaws import ERROR, Flaw, flaw_in
 from supportable.files.yaml_checks import typo_hint
 from supportable.policy.engine.clauses import Basis, Clause, Level, Pack, Tier, matrices_read
+from supportable.policy.tables.defaults import normalise_wording
 
 WRONG_LEVEL, NOT_EVALUATED = "level against the wording", "prohibition not evaluated"
 
@@ -70,7 +71,7 @@ def wording_flaws(pack: Pack, severity: str) -> Iterator[Flaw]:
         elif mismatch := _find_mismatch(clause, pack, has_lowering_rule=clause.id in ids_with_lowering_rule):
             yield flaw_in(clause, severity, WRONG_LEVEL, f"`{clause.id}` {mismatch}", _HINTS[mismatch])
     for rule in lowering_rules:
-        if _is_only_advice(_normalise(rule.words)):
+        if _is_only_advice(normalise_wording(rule.words)):
             hint = "set `caps` to a tier with `level: full`, or quote the words that forbid it"
             yield flaw_in(rule, severity, WRONG_LEVEL, f"`{rule.id}` {_ONLY_ADVICE}", hint)
 
@@ -91,10 +92,6 @@ def unknown_evaluators(packs: Sequence[Pack]) -> Iterator[tuple[str, Flaw]]:
                     yield pack.id, flaw_in(clause, ERROR, NOT_EVALUATED, message, hint)
 
 
-def _normalise(text: str) -> str:
-    return " ".join(text.casefold().replace("\N{RIGHT SINGLE QUOTATION MARK}", "'").split())
-
-
 def _is_binding(quotation: str) -> bool:
     return bool(_NO_SUPPORT.search(quotation) or _MUST.search(quotation))
 
@@ -113,7 +110,7 @@ def _needs_evaluation(statement: Clause) -> bool:
         return False
     if statement.stance in _FORBIDDING_STANCES:
         return True
-    texts = (_normalise(statement.citation.words), _normalise(statement.says))
+    texts = (normalise_wording(statement.citation.words), normalise_wording(statement.says))
     return any(_NO_SUPPORT.search(text) or re.search(r"\bmust\b", text) for text in texts)
 
 
@@ -123,7 +120,7 @@ def _find_mismatch(clause: Clause, pack: Pack, *, has_lowering_rule: bool) -> st
     if clause.cannot_work is not None:
         ends_support = clause.caps is not None and pack.tier(clause.caps).level is Level.UNSUPPORTED
         return None if ends_support else _STILL_SUPPORTED
-    quotation = _normalise(clause.level_words or clause.citation.words)
+    quotation = normalise_wording(clause.level_words or clause.citation.words)
     if clause.kind == "recommendation":
         return _BINDING if _is_binding(quotation) and not _ADVICE.search(quotation) else None
     if (clause.caps or has_lowering_rule) and _is_only_advice(quotation):
@@ -144,4 +141,4 @@ def _names_grade(quotation: str, tier: Tier) -> bool:
     """Whether a quotation itself names this grade, as "not supported beyond commercially reasonable efforts" names limited support."""
     if tier.basis is Basis.REQUIREMENT:
         return False
-    return _normalise(tier.label) in quotation or (tier.level is Level.LIMITED and _REDUCED_GRADE.search(quotation) is not None)
+    return normalise_wording(tier.label) in quotation or (tier.level is Level.LIMITED and _REDUCED_GRADE.search(quotation) is not None)

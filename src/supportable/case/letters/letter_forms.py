@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 
 from supportable.case.letters.letter_due import DueLetter, LetterChoice
 from supportable.case.letters.letter_parts import Letter, Person
-from supportable.formatting.words import wrap_lines
+from supportable.formatting.words import wrap_letter, wrap_lines
 from supportable.report.markdown import prose
 
 WIDTH = 78
@@ -20,20 +20,14 @@ _URL = re.compile(r"https?://[!-;=?-~]+")
 
 def as_text(letter: Letter, width: int = WIDTH) -> str:
     """Return the letter and its subject, wrapped to `width` columns. URLs are not broken."""
-    head = "\n".join(wrap_lines(f"Subject: {letter.subject}", width, 0, 2))
-
-    def wrap(line: str, is_list_item: bool) -> str:
-        return "\n".join(wrap_lines(line, width, rest=2 if is_list_item else 0))
-
-    return f"{head}\n\n" + _body(letter, wrap)
+    return "\n".join([*wrap_lines(f"Subject: {letter.subject}", width, 0, 2), "", *wrap_letter(_body(letter), width), ""])
 
 
-def _body(letter: Letter, format_line: Callable[[str, bool], str]) -> str:
-    """Join the parts of a letter. `format_line` gets each line, and whether it is an item of a list."""
+def _body(letter: Letter) -> str:
     blocks = []
     for part in letter.parts:
         bullet = "- " if part.is_list else ""
-        blocks.append("\n".join(format_line(bullet + line, part.is_list) for line in part.lines))
+        blocks.append("\n".join(bullet + line for line in part.lines))
     return "\n\n".join(blocks) + "\n"
 
 
@@ -52,7 +46,7 @@ def as_mail(letter: Letter) -> str:
     charset = Charset("utf-8")
     charset.header_encoding = charset.body_encoding = QP
     message = MIMENonMultipart("text", "plain")
-    message.set_payload(_body(letter, lambda line, _: line), charset)
+    message.set_payload(_body(letter), charset)
     for name, person in (("From", letter.sender), ("To", letter.recipient)):
         if person.address:
             message[name] = _mailbox(person, charset, name)
@@ -87,18 +81,15 @@ def _due_as_json(due: DueLetter) -> dict[str, Any]:
 
 
 def _letter_as_json(letter: Letter) -> dict[str, Any]:
-    source = letter.source
     return {
         **_due_as_json(letter.due),
         "finding": letter.due.finding or None,
-        "from": {"name": letter.sender.name, "address": letter.sender.address},
-        "to": {"name": letter.recipient.name, "address": letter.recipient.address},
+        "from": letter.sender._asdict(),
+        "to": letter.recipient._asdict(),
         "subject": letter.subject,
-        "body": _body(letter, lambda line, _: line),
+        "body": _body(letter),
         "words": letter.words,
-        "source": {"title": source.title, "address": source.address, "quotation": source.quotation, "replaced": source.replaced}
-        if source
-        else None,
+        "source": letter.source._asdict() if letter.source else None,
     }
 
 

@@ -186,11 +186,7 @@ def decision_to_json(environment: Environment, decision: TrialDecision) -> dict[
     return {
         "environment": environment.to_json(),
         "outcome": decision.outcome,
-        "count": {
-            "appeared": decision.count.appeared,
-            "not_appeared": decision.count.not_appeared,
-            "no_outcome": decision.count.no_outcome,
-        },
+        "count": decision.count._asdict(),
         "goal": decision.goal.to_json(),
         "more_at_least": decision.more_at_least,
         "more_expected": {"at_background": decision.more_expected[0], "at_rate": decision.more_expected[1]},
@@ -271,9 +267,7 @@ class Report:
             gaps=gaps,
             worst=_worst_outcome_of(rehearsal.worst),
             worst_if_duties_are_left_undone=_worst_outcome_of(rehearsal.neglectful),
-            relationships=[
-                {"party": vendor.party, "state": vendor.state, "until": vendor.until, "words": vendor.words} for vendor in contracts.vendors
-            ],
+            relationships=[vendor._asdict() for vendor in contracts.vendors],
             recommended=recommended,
             picture=[edge._asdict() for edge in list_diagram_edges(rehearsal.exploration)],
         )

@@ -17,7 +17,7 @@ from supportable.case.loading import load_case
 from supportable.case.log.case_file import CaseFile
 from supportable.case.log.date_input import local_time
 from supportable.case.output.reports import CaseReport, reporter
-from supportable.case.stores.places import users_store
+from supportable.case.stores import places
 from supportable.case.stores.store import CaseStore
 from supportable.cli.given_system import is_description, read_system
 from supportable.cli.question import parse_issuer, policy_query_arguments
@@ -105,14 +105,14 @@ def note_unknown_cluster(reading: Reading) -> None:
 
 def store_location(options: argparse.Namespace) -> str:
     """Return the location of the case store."""
-    return options.store or users_store(os.environ)
+    return options.store or places.users_store(os.environ)
 
 
 @contextmanager
 def open_store(options: argparse.Namespace) -> Iterator[CaseStore]:
     """Open the case store for the duration of the block."""
     require_choice(options.format, options.formats, "format of this command")
-    store = casework.store_at(store_location(options))
+    store = places.open_store(store_location(options))
     # The commands that a report suggests repeat `--store`.
     store.option = options.store or ""
     try:

@@ -174,3 +174,8 @@ def fewest_nodes(known: KnownValues) -> int:
 def is_one_for_each_node(field: str) -> bool:
     """Return whether a field counts something of which each needs its own node, such as replicas."""
     return any(entry.one_for_each == field for entry in table("fewest_nodes"))
+
+
+def normalise_wording(words: str) -> str:
+    """Return the form in which the sentence of a default or a trap is compared with other text."""
+    return " ".join(words.casefold().replace("\u2019", "'").split())

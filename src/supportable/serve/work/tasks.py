@@ -120,13 +120,13 @@ def timeline(reading: Reading, query: PolicyQuery) -> ReportTexts:
 
 def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> ReportTexts:
     """Return a page with every course that a support case can take under the vendor's policy."""
-    from supportable.case import casework
     from supportable.case.loading import load_case
     from supportable.case.log import date_input
     from supportable.case.output import html
     from supportable.case.rehearsal import rehearsal_setup
+    from supportable.case.stores.places import open_store
 
-    with closing(casework.store_at(store)) as case_store:
+    with closing(open_store(store)) as case_store:
         loaded = load_case(case_store, case, cache).view_for(component)
     return {"html": html.Report(0, date_input.local_time).rehearsal(rehearsal_setup.rehearse_case(loaded))}
 
@@ -134,8 +134,9 @@ def rehearsal(store: str, case: str, *, component: str, cache: Path | None) -> R
 def import_case(store: str, upload: Path) -> str:
     """Import an exported case, and return its id."""
     from supportable.case import casework
+    from supportable.case.stores.places import open_store
 
-    with closing(casework.store_at(store)) as case_store:
+    with closing(open_store(store)) as case_store:
         # Messages name the file as it was sent.
         return casework.import_case(case_store, upload.replace(upload.name)).case
 
