@@ -12,6 +12,8 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import NamedTuple
 
+from supportable.errors import InventoryError
+
 UNCHECKED = "|unchecked"
 
 
@@ -51,4 +53,8 @@ def write_unchecked(programs: Iterable[UncheckedProgram]) -> str:
 @lru_cache(maxsize=4096)
 def read_unchecked(cell: str | None) -> tuple[UncheckedProgram, ...]:
     """Return the programs in such a cell."""
-    return tuple(UncheckedProgram(name, Reason(reason), version) for name, reason, version in json.loads(cell or "[]"))
+    try:
+        return tuple(UncheckedProgram(str(name), Reason(reason), str(version)) for name, reason, version in json.loads(cell or "[]"))
+    except ValueError, TypeError:
+        message = f"the column `{UNCHECKED}` of the normalised inventory is damaged"
+        raise InventoryError(message, hint="write the file again with `supportable fleet normalise`") from None
