@@ -109,6 +109,7 @@ def test_a_reported_demand_gets_its_table_and_is_saved_with_its_cluster_software
     home = words(console.visit("/", words=text).text)
     saved = console.post("/deployments", words=text)
     console.send("POST", "/deployments", status=422, json={"words": text, "answers": {"cluster.service": "none"}})
+    console.send("POST", f"/deployments/{saved['id']}/readings", status=422, json={"answers": {"cluster.service": "WSFC"}})
 
     assert "may do about SIOS LifeKeeper" in home and "Save as a deployment" in home and "limited support" in home.lower()
     assert "SIOS LifeKeeper" in words(console.visit(f"/deployments/{saved['id']}").text) and saved["answer"]["status"] == "limited"

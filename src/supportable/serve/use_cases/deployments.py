@@ -203,6 +203,7 @@ def update(call: Call) -> SavedDeployment:
     if sent is not None:
         how, evidence = sent.how, _apply_sent(call, stored, sent)
     elif answers or field:
+        refuse_conflict(stored.known.reading.deployment.values, answers_of(call.given))
         how, evidence = "answered", intake.with_sent_words(stored.known, "")
     elif programs is not None:
         how, evidence = "corrected", stored.known
