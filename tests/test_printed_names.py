@@ -74,6 +74,7 @@ def test_each_name_of_a_feature_is_read_back(part):
         ("Exchange 15.2.2562.17", "You have RTM (1 July 2025), perhaps with patches."),
         ("Exchange Server SE RTM Dec26HU", "You have RTM (1 July 2025), perhaps with patches."),
         ("Exchange Server SE CU1", "You have CU1 (15.2.2956), perhaps with patches. The newest"),
+        ("Exchange Server SE CU1 SU2", "You have CU1 SU2 (10 December 2026). No newer"),
         ("Exchange Server SE 15.2.2956.3", "You have unlisted build 15.2.2956.3. The newest"),
         ("Exchange Server SE 15.2.2956.97", "You have unlisted build 15.2.2956.97. That is newer than"),
     ],
@@ -83,6 +84,12 @@ def test_a_patch_keeps_the_yes_and_is_compared_with_the_newest(application, sent
 
     assert answer.status == "supported"
     assert answer.update_level.text.startswith(sentence)
+
+
+def test_a_numbered_patch_names_no_build_without_its_cumulative_update():
+    answer = check({**DAG, "application": "Exchange Server SE SU2"})
+
+    assert (answer.status, answer.update_level) == ("supported", None)
 
 
 @pytest.mark.parametrize("suffix", ["Core", "Standard Core", "Datacenter Core", "Datacenter (Server Core)"])

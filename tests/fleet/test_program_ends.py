@@ -6,8 +6,8 @@ pytestmark = pytest.mark.system("judges fleets by all packs")
 
 HEADER = "Hostname,Operating system,Software,Distribution packages\n"
 ENDS = {
-    "Windows Server 2022,Veeam Backup & Replication 12,": ("Veeam Backup & Replication 12", "1 February 2027"),
-    "Windows Server 2022,SQL Server 2022; Veeam Backup & Replication 12,": ("Veeam Backup & Replication 12", "1 February 2027"),
+    "Windows Server 2022,Veeam Backup & Replication 12,": ("Veeam Backup & Replication 12", "28 February 2027"),
+    "Windows Server 2022,SQL Server 2022; Veeam Backup & Replication 12,": ("Veeam Backup & Replication 12", "28 February 2027"),
     "RHEL 8.10,PHP 7.4.33,yes": ("PHP 7.4", "31 May 2029"),
     "RHEL 9,PostgreSQL 15,": ("PostgreSQL 15", "11 November 2027"),
     "RHEL 9,PostgreSQL 15,yes": ("PostgreSQL 15", "30 November 2028"),

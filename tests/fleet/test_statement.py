@@ -155,7 +155,10 @@ mail,mail2,Windows Server 2012 R2,Exchange 2016,WSFC
     header, *budget = book["Budget"].values
     assert header == ("Quarter", "Product", "Target", "Systems", "Servers", "Price", "Which")
     assert ("2027 Q1", "Windows Server 2012 R2", "Windows Server 2025", 2, 3, None, "mail, print01") in budget
-    assert ("2027 Q1", "Debian 11", "Debian 13", 1, 1, None, "sftp01") in budget
+    assert [line[:3] for line in budget if line[6] == "sftp01"] == [
+        ("2027 Q1", "Debian 11", "Debian 12"),
+        ("2028 Q2", "Debian 12", "Debian 13"),
+    ]
     assert [line[:2] for line in budget if line[6] == "fs01"] == [("2027 Q1", "Apache Tomcat 8.5"), ("2029 Q1", "Windows Server 2019")]
     for _, name, _, _, deadline, fix, *_ in list(book.active.values)[1:]:
         lines = [line for line in budget if name in line[6].split(", ")]

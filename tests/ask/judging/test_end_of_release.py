@@ -89,7 +89,7 @@ def test_each_release_gets_its_date_in_the_headline(part, sweep):
         ("When does RHEL 9 full support end?", "supported", "full support until 31 May 2027", "31 May 2032"),
         ("When does mainstream support for Windows Server 2022 end?", "supported", "ended on 13 October 2026", "14 October 2031"),
         ("When does mainstream support for SQL Server 2022 end?", "supported", "until 11 January 2028", "11 January 2033"),
-        ("When does Debian 12 LTS end?", "limited", "until 30 June 2028", "11 July 2026"),
+        ("When does Debian 12 LTS end?", "supported", "until 30 June 2028", "11 July 2026"),
         ("Is AOS 7.3 still maintained?", "limited", "ended on 30 September 2026", "30 June 2027"),
         ("AOS 6.7 end of life", "not-supported", "ended on 31 August 2024", "Nutanix AOS 7.6"),
         ("SLES 15 SP0 EOL", "not-supported", "ended on 31 December 2019", "SLES 15 SP7"),

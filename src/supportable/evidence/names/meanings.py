@@ -154,7 +154,9 @@ def _read_patch(name: str, mentions: Sequence[NameMention]) -> tuple[PieceMeanin
     builds = [build for build in table.builds if build.update.casefold().endswith(name)]
     if update := find_last_value(mentions, CUMULATIVE_UPDATE):
         builds = [build for build in builds if table.level(CUMULATIVE_UPDATE, build) == int(update)]
-    if len(builds) != 1:
+    # Each cumulative update has its own `SU2`.
+    lacks_update = not update and name.startswith(("su", "hu"))
+    if len(builds) != 1 or lacks_update:
         return (PieceMeaning({}),)
     return (PieceMeaning({}, {"workload.build": dotted(builds[0].numbers)}),)
 

@@ -28,6 +28,8 @@ _NOT_IBM_POWER = ("fenc", "switch", "suppl", "outage", "fail", "loss", "off", "d
 """Before these prefixes, `power` does not mean IBM Power."""
 _MONTHS = frozenset({"jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"})
 _PATCH = re.compile(r"([a-z]{3})[a-z]{0,6}(?:20)?([0-9]{2})([sh]u(?:v[0-9])?)")
+_PATCH_KINDS = ("su", "hu")
+_NUMBERED_PATCH = re.compile(r"([sh]u[0-9]{1,2})")
 """The month, the year and the kind of update in `november2024suv2`."""
 
 SeriesHeads = Sequence[tuple[int, tuple[Sense, ...]]]
@@ -241,10 +243,11 @@ class Segmenter:
         return Piece("build", at, at + 1) if "." in self.atoms[at].text else None
 
     def _match_patch(self, at: int) -> Piece | None:
-        """Match a security or hotfix update that is named after its month: `Aug26SU`, `November 2024 SUv2`."""
-        if self.atoms[at].text[:3] not in _MONTHS:
+        """Match a security or hotfix update that is named after its month, or numbered: `Aug26SU`, `November 2024 SUv2`, `SU2`."""
+        if self.atoms[at].text[:3] not in _MONTHS and self.atoms[at].text not in _PATCH_KINDS:
             return None
         for last in self.text.list_ends(at, 6):
-            if match := _PATCH.fullmatch(self.text.join(at, last)):
+            name = self.text.join(at, last)
+            if match := _PATCH.fullmatch(name) or _NUMBERED_PATCH.fullmatch(name):
                 return Piece("patch", at, last, senses=(("".join(match.groups()), ""),))
         return None
