@@ -22,6 +22,7 @@ from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
+from supportable.policy.tables.free_phases import name_end_of_support
 from supportable.policy.tables.release_dates import dated_releases
 from supportable.report.rendering import render
 from supportable.report.replies import Invocation
@@ -57,7 +58,8 @@ def sql(release, **more):
 def test_every_ended_release_with_a_successor_has_a_fix_that_names_one():
     """It holds for each operating system and application in the packs, for one system and in a fleet."""
     entries = [entry for entry in dated_releases() if entry.field in (OS_RELEASE, WORKLOAD_RELEASE) and "support" in entry.ends]
-    current = {(entry.field, entry.value) for entry in entries if entry.out <= DAY and not entry.ends["support"][-1].over_by(DAY)}
+    running = [entry for entry in entries if entry.out <= DAY and not entry.ends[name_end_of_support(entry)][-1].over_by(DAY)]
+    current = {(entry.field, entry.value) for entry in running}
     checked, unnamed = 0, []
     for field, release in sorted({(entry.field, entry.value) for entry in entries} - current):
         successors = [name_of(field, later) for other, later in current if other == field and is_later(field, release, later)]

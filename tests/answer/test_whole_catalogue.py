@@ -36,7 +36,7 @@ ALLOWED_SINCE = {
 }
 """Requirements whose failing examples are no fault on the newest release, each with the reason."""
 WITHOUT_END = {
-    *("subscription-edition", "sharepoint-server-subscription", "sap-hana-2.0", "ibm-db2-12.1", "ibm-aix-7.2.5"),
+    *("subscription-edition", "sharepoint-server-subscription", "sap-hana-2.0", "ibm-db2-12.1", "ibm-aix-7.2.5", "mysql-26.10"),
     *("sles-15", "sles-16", "oracle-linux-4", "oracle-linux-5", "oracle-linux-10"),
     *("oracle-solaris-11.0", "oracle-solaris-11.1", "oracle-solaris-11.2"),
 }

@@ -126,7 +126,8 @@ def prepared(command, tmp_path_factory):
     shutil.copytree(ROOT / "examples/catalogue", folder / "cat")
     shutil.copytree(SHIPPED / "debian-lifecycle", folder / "packs/debian-lifecycle")
     shutil.copy(ROOT / "examples/file-server/today.yaml", folder)
-    shutil.copy(ROOT / "tests/inputs/debian-three-columns.json", folder / "reply.json")
+    reply = (ROOT / "tests/inputs/debian-three-columns.json").read_text()
+    (folder / "reply.json").write_text(reply.replace("2026-12-31T", "2027-01-04T"))
     shutil.copy(SHIPPED.parent / "plan/cost_model.yaml", folder / "prices.yaml")
     (folder / "lab.yaml").write_text(LAB)
     for name in ("saved", "data"):

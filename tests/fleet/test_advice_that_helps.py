@@ -15,7 +15,7 @@ from supportable.fleet.rows.normal_form import deployment_with_doubts
 DAY = ("--as-of", "2026-12-27")
 ESU, OF_SYSTEM, OF_APPLICATION = "extended-security-updates", "nodes.os.extended_support", "workload.extended_support"
 ESTATE = """Host,OS,Database,Virtual
-wiki,Debian 13,,no
+wiki,Debian 13,MariaDB 12.3,no
 shop,Rocky Linux 8.10,MariaDB 11.4,no
 files,Windows Server 2025,,no
 guest,Windows Server 2019,,yes
@@ -45,7 +45,7 @@ def test_a_plan_claims_no_more_than_the_checks(command, tmp_path):
     lasting = [row["key"] for row in answers if row["until"] >= plan["until"] and not row["matters"]]
     assert lasting == ["files"]
     assert plan["nothing_to_change"] == 1
-    assert "Debian 13" in str(plan["ends_early"])
+    assert "MariaDB 12.3" in str(plan["ends_early"])
     assert "Oracle" not in str(plan["offers"]) and "SQL Server" not in str(plan["offers"])
     assert steps_of["guest"].startswith("by 2029-01-09: First check that the host")
     assert "host" not in steps_of["till"]

@@ -12,6 +12,7 @@ from supportable.policy.tables.release_dates import source_dates
 STALE_AFTER_DAYS = 183
 UPDATE_DATES = "Run `supportable policy update --dates`."
 _NAMED_MAX = 3
+_MONTH_DAYS = 31
 
 
 @cache
@@ -21,7 +22,7 @@ def stale_from(current_on: str) -> str:
     >>> stale_from("2026-08-22"), stale_from("2026")
     ('2027-02-22', '2026-07-04')
     """
-    return add_days(f"{current_on}-01-01"[:10], STALE_AFTER_DAYS + 1)
+    return add_days(_first_day(current_on), STALE_AFTER_DAYS + 1)
 
 
 def is_stale(current_on: str, as_of: str) -> bool:
@@ -43,7 +44,7 @@ def join_life_cycles(ages: Iterable[PolicyDataAge]) -> PolicyDataAge:
 
 
 def describe_dates_age(age: PolicyDataAge) -> str:
-    """Return the sentence that closes a report; empty if no life cycle has a date. Those from an earlier month are named.
+    """Return the sentence that closes a report; empty if no life cycle has a date. Those over a month older are named.
 
     >>> life_cycles = {LifeCycleAge("2027-01-02", "SLES 15", True), LifeCycleAge("2026-10-05", "SAP HANA 2.0", False)}
     >>> describe_dates_age(PolicyDataAge(life_cycles=frozenset(life_cycles)))
@@ -51,15 +52,16 @@ def describe_dates_age(age: PolicyDataAge) -> str:
     """
     if not age.life_cycles:
         return f"End dates last updated {day_in_words(age.minor_dates_as_of)}." if age.minor_dates_as_of else ""
-    month = _find_last_update(age.life_cycles)[:7]
-    day = min(life_cycle.as_of for life_cycle in age.life_cycles if life_cycle.as_of >= month)
-    older = sorted(life_cycle for life_cycle in age.life_cycles if life_cycle.as_of < month)
+    last_update = _find_last_update(age.life_cycles)
+    earliest, latest = add_days(last_update, -_MONTH_DAYS), add_days(last_update, _MONTH_DAYS)
+    day = min(life_cycle.as_of for life_cycle in age.life_cycles if _first_day(life_cycle.as_of) >= earliest)
+    older = sorted(life_cycle for life_cycle in age.life_cycles if _first_day(life_cycle.as_of) < earliest)
     exceptions = []
     for older_day, of_day in groupby(older, lambda life_cycle: life_cycle.as_of):
         names = list(dict.fromkeys(life_cycle.name for life_cycle in of_day))
         exceptions.append(f"{joined(shortened(names, _NAMED_MAX, spare=1))}: {day_in_words(older_day)}")
     exceptions = shortened(exceptions, _NAMED_MAX, spare=1)
-    if age.minor_dates_as_of and age.minor_dates_as_of[:7] != month:
+    if age.minor_dates_as_of and not earliest <= age.minor_dates_as_of <= latest:
         exceptions.append(f"minor releases: {day_in_words(age.minor_dates_as_of)}")
     brackets = f" ({'; '.join(exceptions)})" if exceptions else ""
     return f"End dates last updated {day_in_words(day)}{brackets}."
@@ -69,7 +71,12 @@ def _find_last_update(life_cycles: Set[LifeCycleAge]) -> str:
     """Return the day that half of the renewable life cycles have reached. An update of Tomcat alone does not make a fleet current."""
     renewable = [life_cycle for life_cycle in life_cycles if life_cycle.is_renewable]
     days = sorted(life_cycle.as_of for life_cycle in renewable or life_cycles)
-    return days[len(days) // 2]
+    return _first_day(days[len(days) // 2])
+
+
+def _first_day(date: str) -> str:
+    """Return the day on which a year or a month begins. A document may be dated by one alone."""
+    return f"{date}-01-01"[:10]
 
 
 def describe_stale_dates(dates_as_of: str) -> str:

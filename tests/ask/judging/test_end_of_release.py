@@ -12,6 +12,7 @@ from supportable.evidence.names import name_of
 from supportable.facts.conditions import Is
 from supportable.facts.field_names import OS_EXTENDED_SUPPORT, OS_MINOR_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.formatting.words import day_in_words
+from supportable.policy.tables.free_phases import find_free_phase, name_end_of_support
 from supportable.policy.tables.procedures import numbered_releases
 from supportable.policy.tables.release_dates import DatedRelease, dated_releases
 from supportable.upgrades.releases import release_name
@@ -46,7 +47,7 @@ def list_ends() -> Iterator[tuple[str, str | None]]:
         if not days or entry.out > DAY["as_of"]:
             continue
         name, (regular, *others) = name_entry(entry), days
-        yield name, days[regular]
+        yield name, days[name_end_of_support(entry) if find_free_phase(entry) else regular]
         for family, edition in EDITIONS.items():
             if str(entry.value).startswith(family):
                 release = name_of(entry.field, entry.value)

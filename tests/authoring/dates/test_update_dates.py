@@ -55,7 +55,7 @@ CHANGES = {
     "esxi": [release("9.9", "2039-08-01", custom={"technicalGuidance": "2040-08-01"})],
     "mariadb": [release("11.9", "2036-02-29")],
     "rhel": [release("21", "2036-11-30")],
-    "debian": [release("34", "2030-08-14")],
+    "debian": [release("34", "2035-08-14")],
     "proxmox-ve": [release("20", "2040-08-31")],
     "windows-server": [
         release("2034", "2037-01-13", latest={"name": "10.0.30100", "date": None, "link": None}),
@@ -228,7 +228,7 @@ def test_a_plan_can_end_on_a_new_release(output):
 
 @pytest.mark.system("installs dates, which compiles all packs again")
 def test_a_plan_makes_the_move_that_check_names_although_no_table_lists_it(output):
-    cluster, day = "application: PostgreSQL 18\ncluster: Patroni\nos: Debian 13\nnodes: 3\n", ("--as-of", "2027-12-31")
+    cluster, day = "application: PostgreSQL 18\ncluster: Patroni\nos: Debian 13\nnodes: 3\n", ("--as-of", "2029-12-31")
 
     assert "on Debian 34" in output(cluster, "check", *day)
     assert "on Debian 34" in output(cluster, "plan", *day)
@@ -356,7 +356,7 @@ def test_a_confirmed_source_is_installed(output, run, saved, own_cache, tmp_path
     timeline = ("os: Windows Server 2016\nnodes: 1\nhypervisor: Hyper-V 2016\n", "timeline", *days)
     assert "until 12 January 2027" in output(*timeline)
     text = output(*timeline, **own)
-    assert "Windows Server 2016 Microsoft supported" in text and "2027" not in text and "9999" not in text
+    assert "Windows Server 2016 Microsoft supported" in text and "12 January 2027" not in text and "9999" not in text
 
 
 def test_damaged_dates_are_ignored_and_can_be_removed(process, tmp_path):

@@ -88,7 +88,7 @@ def test_the_most_recently_started_server_evaluates_and_the_other_delegates(data
     database.commit()
     assert (the_system(database).owner, the_system(database).summary.status) == ("Blue", "not-supported")
     take_turns(old, new)
-    assert [tuple(row) for row in database.rows("SELECT kind, cause FROM changes")] == [("better", "facts")]
+    assert [tuple(row) for row in database.rows("SELECT kind, cause FROM changes")] == [("changed", "facts"), ("better", "facts")]
     assert the_system(database).policy == "new"
 
     monkeypatch.setattr(cooperation, "TAKE_OVER_S", 0)

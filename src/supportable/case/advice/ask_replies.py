@@ -88,12 +88,13 @@ def with_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: Sequ
     # "Microsoft says that SQL Server 2022 on VMware needs more memory" may be no demand at all, and keeps its verdict.
     is_about_cluster = is_added_cluster_software(report.reading.deployment.values.get(CLUSTER_SOFTWARE))
     is_surely_about_support = bool(likely_demand) or reply.frame.kind == PROCESS or is_about_cluster
-    if not (is_surely_about_support and (table.known or table.choices)):
+    # "They told us to remove it. What if we say no?": the rules that search found may answer what the table does not.
+    has_question = reply.frame.kind != VERDICT and any(map(is_asking, sentences_of(typed_text)))
+    asks_to_choose = bool(table.choices) and (bool(likely_demand) or not has_question)
+    if not (is_surely_about_support and (table.known or asks_to_choose)):
         return reply
     component_option = report.component if table.other_components else ""
     asked_demand = AskedDemand("", report.description, component_option, report.issuer, grounds)
-    # "They told us to remove it. What if we say no?": the rules that search found may answer what the table does not.
-    has_question = reply.frame.kind != VERDICT and any(map(is_asking, sentences_of(typed_text)))
     of_same_policy = [rule for rule in reply.frame.passages[:LEADING_HITS] if rule.address in table.sources]
     notes = [f"Closest rule: {rule.text}" for rule in of_same_policy if has_question]
     notes += [*(f"`{row.demand}`: {row.text}" for row in table.known), " ".join(table.notes), *remarks(table)]
