@@ -14,7 +14,7 @@ from pathlib import Path
 import pytest
 
 from command_runs import without_verdicts
-from supportable.case import casework
+from supportable.case.stores import places
 
 STORIES = Path(__file__).parents[1] / "scenarios" / "cases"
 RELEASED = Path(__file__).parents[1] / "stored" / "37ef321"
@@ -215,7 +215,7 @@ def test_a_store_that_cannot_be_used_is_reported_in_a_sentence(name, case, place
 
 def test_a_locked_store_is_reported_in_a_sentence(case, place, monkeypatch):
     """While another program locks the database, a command times out with a clear error; afterwards it succeeds."""
-    monkeypatch.setattr(casework, "open_store", partial(casework.open_store, busy_s=0.1))
+    monkeypatch.setattr(places, "open_store", partial(places.open_store, busy_s=0.1))
     case(*OPEN)
     holder = sqlite3.connect(place, isolation_level=None)
     holder.execute("BEGIN EXCLUSIVE")

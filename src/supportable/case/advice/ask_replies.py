@@ -95,8 +95,8 @@ def with_table(reply: Reply, typed_text: str, question: PolicyQuery, packs: Sequ
         return reply
     component_option = report.component if table.other_components else ""
     asked_demand = AskedDemand("", report.description, component_option, report.issuer, grounds)
-    of_same_policy = [rule for rule in reply.frame.passages[:LEADING_HITS] if rule.address in table.sources]
-    notes = [f"Closest rule: {rule.text}" for rule in of_same_policy if has_question]
+    on_support = [rule for rule in reply.frame.passages[:LEADING_HITS] if reply.frame.kind == PROCESS or rule.address in table.sources]
+    notes = [f"Closest rule: {rule.text}" for rule in on_support if has_question]
     notes += [*(f"`{row.demand}`: {row.text}" for row in table.known), " ".join(table.notes), *remarks(table)]
     notes += [f"Source: {address}" for address in table.sources]
     example = asked_demand._replace(demand=table.choose_example(likely_demand))
