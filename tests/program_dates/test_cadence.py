@@ -3,7 +3,8 @@
 import pytest
 
 from supportable.facts.dates import add_days
-from supportable.products.ends import Standing, judge_match
+from supportable.products.ends import judge_match
+from supportable.products.standings import Standing
 from supportable.program_dates.installed import read_renewed_programs
 from supportable.program_dates.records import FRESH_DAYS, Origin, ProductCycles, ProgramMatch, ProgramProduct
 from supportable.program_dates.renewing import read_cycles, read_life_cycles, write_life_cycles

@@ -2,7 +2,8 @@
 
 import pytest
 
-from supportable.products.ends import Standing, judge_match
+from supportable.products.ends import judge_match
+from supportable.products.standings import Standing
 from supportable.program_dates.records import NoDay, Origin, ProgramMatch, overlaps
 from supportable.program_dates.table import ProgramTable, shipped_table
 

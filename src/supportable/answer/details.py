@@ -84,7 +84,7 @@ def _count_installed(assessment: RuleEvaluation) -> InstalledPrograms:
     if not undated:
         return InstalledPrograms(dated)
     # Imported lazily for fast startup: most input has no such list.
-    from supportable.program_dates.names import find_package
+    from supportable.program_dates.packages import find_package
 
     names = sorted({program.full_name for program in undated}, key=lambda name: (name.casefold(), name))
     return InstalledPrograms(dated, tuple(names), is_whole_list=not all(find_package(program.name, program.version) for program in undated))

@@ -10,7 +10,8 @@ from supportable.answer.programs.dated import find_cited_pack, make_end_rule
 from supportable.formatting.words import day_in_words
 from supportable.lookup.rule_catalogue import CatalogueEntry
 from supportable.products.catalogue import Product, Release
-from supportable.products.ends import EndOfSupport, Machine, ProgramSupport, Standing, find_support, list_cycles
+from supportable.products.ends import Machine, find_support, list_cycles
+from supportable.products.standings import EndOfSupport, ProgramSupport, Standing
 from supportable.program_dates.records import NoDay
 from supportable.search.entries import index_rules
 

@@ -5,7 +5,7 @@
 | `catalogue`, `components`, `undated` | what a whole name stands for, and why it has no date |
 | `find` | the releases in a text, from `lists` and the matchers in `matching/` |
 | `presence`, `moves`, `sentences` | what the words around a name say, with the `wordings` of `presence.yaml` |
-| `ends` | when a release of the table of programs ends on a machine |
+| `ends`, `vendor_ends`, `standings` | when a release of the table of programs ends on a machine, and for its vendor |
 | `applications`, `main_application`, `side_applications` | which application is a system's main one |
 | `other_programs`, `cluster_software` | what a name may be that was only partly read |
 """

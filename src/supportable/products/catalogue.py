@@ -169,7 +169,7 @@ def is_client_package(program: Program) -> bool:
     [True, False]
     """
     # Imported lazily for fast startup: most input has no list of packages.
-    from supportable.program_dates.names import find_package
+    from supportable.program_dates.packages import find_package
 
     is_package = program.name.islower() and find_package(program.name, program.version) is not None
     return is_package and find_listed_product(program.name) is not None and find_listed_program(program) is None

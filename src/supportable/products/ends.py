@@ -14,8 +14,7 @@
 A product with rules gets its vendor's dates from the life-cycle clauses of its pack, and only a distribution's from here.
 """
 
-from collections.abc import Iterable, Sequence
-from enum import StrEnum
+from collections.abc import Iterable
 from functools import lru_cache
 from typing import NamedTuple, Self
 
@@ -23,7 +22,9 @@ from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.deployment import Values
 from supportable.facts.field_names import DISTRIBUTION_PACKAGES, OS_RELEASE
 from supportable.products.catalogue import Product, Release, load_table
-from supportable.program_dates.cycles import choose_target, find_cycle_between, find_cycles, find_older_cycle, may_be_later
+from supportable.products.standings import EndOfSupport, ProgramSupport, Standing
+from supportable.products.vendor_ends import find_vendors_support, judge_cycles
+from supportable.program_dates.cycles import find_cycles
 from supportable.program_dates.installed import list_renewed_programs
 from supportable.program_dates.records import (
     FRESH_DAYS,
@@ -31,78 +32,12 @@ from supportable.program_dates.records import (
     End,
     NoDay,
     Origin,
-    OwnFile,
     ProductCycles,
     ProgramMatch,
     numbers_of,
-    order_end,
     overlaps,
 )
 from supportable.program_dates.table import ProgramTable
-
-
-class Standing(StrEnum):
-    """What the dates say about a program."""
-
-    SUPPORTED = "supported"
-    ENDED = "ended"
-    MAY_HAVE_ENDED = "may-have-ended"
-    """No end is announced, but the dates are old, and the product's releases usually end by now."""
-    STILL_BUILT = "still-built"
-    """It is the newest release, and got a build lately, although its listed end has passed."""
-    WHOSE_PACKAGE = "whose-package"
-    """It has ended for the vendor or for the distribution, and the name does not say which of them maintains it."""
-    WHOSE_BUILD = "whose-build"
-    """Several vendors build it, such as Java, and their dates disagree."""
-    WHICH_VERSION = "which-version"
-    """The name covers cycles that disagree, or has no version."""
-    UNDATED = "undated"
-
-    @property
-    def is_doubted(self) -> bool:
-        """Whether the date itself is in doubt, so that no better name would settle it."""
-        return self in (Standing.MAY_HAVE_ENDED, Standing.STILL_BUILT)
-
-
-class EndOfSupport(NamedTuple):
-    """One maintainer's end of a release, and the source of that date."""
-
-    day: End
-    maintainer: str
-    source: str
-    as_of: str | None
-    """The day on which the source was current. A user's file may have none."""
-    product: str
-    """The id of the product that has this date. For "Java", it is that of one build."""
-    extended: str | None = None
-    """The last day of paid support, unless that has passed too."""
-    system: str | None = None
-    """The release of the distribution, if the date is that of its package."""
-    own_file: OwnFile | None = None
-
-    @property
-    def last_day(self) -> str | None:
-        """Its day, if it has one."""
-        return self.day if isinstance(self.day, str) else None
-
-    def is_over(self, day: str) -> bool:
-        """Return whether it has passed on a day."""
-        return order_end(self.day) < day
-
-
-class ProgramSupport(NamedTuple):
-    """The standing of a program. `release` is its cycle with the product's name, such as `Apache Tomcat 8.5`."""
-
-    standing: Standing
-    release: str
-    end: EndOfSupport | None = None
-    """The end that counts. If it is unknown whose package the program is, this is the end that has passed."""
-    other_end: EndOfSupport | None = None
-    """The end that would count if the package were the other maintainer's, where the name leaves that open."""
-    target: str | None = None
-    """The later release of the same maintainer that lasts longest, with the product's name."""
-    choices: tuple[str, ...] = ()
-    """The releases that share the version's numbers and disagree, such as `4.9 Edge` and `4.9-lts`."""
 
 
 class Machine(NamedTuple):
@@ -144,7 +79,7 @@ def list_cycles(product: Product, day: str, *, within: Release | None = None) ->
         matches = {cycle: ProgramMatch(table.products[build], cycle.name) for cycle in dates.cycles}
         for cycle, match in sorted(matches.items(), key=lambda pair: pair[1].numbers, reverse=True):
             if within is None or overlaps(match.numbers, _get_entry(within).numbers):
-                supports.append(_judge_cycles(match, [cycle], dates, match.product.vendor, day))
+                supports.append(judge_cycles(match, [cycle], dates, match.product.vendor, day))
     return supports
 
 
@@ -223,7 +158,7 @@ def _get_entry(release: Release) -> ProgramMatch:
 def judge_match(table: ProgramTable, match: ProgramMatch, system: str | None, day: str, *, is_installed: bool = False) -> ProgramSupport:
     """Return the standing of a program on an operating system, such as `rhel-9`. Tests give it tables of their own."""
     product = match.product
-    vendor_support = _find_vendors_support(table, _raise_to_included(match, system), day)
+    vendor_support = find_vendors_support(table, _raise_to_included(match, system), day)
     own_file = vendor_support.end.own_file if vendor_support.end else None
     if (own_file and own_file.is_table) or not _may_be_distro_package(match, system):
         return vendor_support
@@ -277,7 +212,7 @@ def _find_distro_support(table: ProgramTable, match: ProgramMatch, system: str |
         return None
     promised_cycles = [cycle for cycle in distribution.ships.get(match.product.id, ()) if not cycle.is_open]
     dates = ProductCycles(tuple(promised_cycles), distribution.source, distribution.as_of)
-    support = _judge_cycles(match, find_cycles(match, promised_cycles, day), dates, distribution.maintainer, day)
+    support = judge_cycles(match, find_cycles(match, promised_cycles, day), dates, distribution.maintainer, day)
     return support._replace(end=support.end._replace(system=system)) if support.end else None
 
 
@@ -292,61 +227,3 @@ def _combine(vendor_support: ProgramSupport, distro_support: ProgramSupport | No
     if vendor_support.standing is Standing.ENDED:
         return vendor_support._replace(standing=Standing.WHOSE_PACKAGE, other_end=distro_support.end)
     return distro_support._replace(standing=Standing.WHOSE_PACKAGE, other_end=vendor_support.end)
-
-
-def _find_vendors_support(table: ProgramTable, match: ProgramMatch, day: str) -> ProgramSupport:
-    life_cycle = table.life_cycles.get(match.product.id)
-    if not match.version:
-        return ProgramSupport(Standing.WHICH_VERSION, match.name)
-    cycles = find_cycles(match, life_cycle.cycles, day) if life_cycle else []
-    if life_cycle is None or (match.product.builds and not cycles):
-        return _compare_builds(table, match, day)
-    cycles = cycles or find_older_cycle(match, life_cycle) or find_cycle_between(match, life_cycle, day)
-    support = _judge_cycles(match, cycles, life_cycle, match.product.vendor, day)
-    if support.standing is Standing.ENDED and may_be_later(match, life_cycle):
-        return ProgramSupport(Standing.WHICH_VERSION, match.name)
-    return support
-
-
-def _compare_builds(table: ProgramTable, match: ProgramMatch, day: str) -> ProgramSupport:
-    """Return the standing on which all builds of a release agree: Java 7 has ended, whoever built it."""
-    supports = [_find_vendors_support(table, match._replace(product=table.products[build]), day) for build in match.product.builds]
-    ends = sorted((support.end for support in supports if support.end), key=lambda end: order_end(end.day))
-    if not ends:
-        return ProgramSupport(Standing.UNDATED, match.name)
-    release = f"{match.product.title} {match.numbers[0]}"
-    if ends[-1].is_over(day):
-        return ProgramSupport(Standing.ENDED, release, ends[-1]._replace(maintainer=match.product.vendor))
-    if ends[0].is_over(day):
-        return ProgramSupport(Standing.WHOSE_BUILD, release, ends[0], ends[-1])
-    return ProgramSupport(Standing.SUPPORTED, release, ends[0])
-
-
-def _judge_cycles(match: ProgramMatch, cycles: Sequence[Cycle], dates: ProductCycles, maintainer: str, day: str) -> ProgramSupport:
-    """Return the standing on which the cycles agree, with the last of their ends if all are over, and otherwise with the first."""
-    if not cycles:
-        return ProgramSupport(Standing.UNDATED, match.name)
-    first, last = min(cycles, key=lambda cycle: cycle.last_day), max(cycles, key=lambda cycle: cycle.last_day)
-    has_ended = last.last_day < day
-    if not has_ended and first.last_day < day:
-        return ProgramSupport(Standing.WHICH_VERSION, match.name, choices=_list_choices(cycles))
-    cycle = last if has_ended else first
-    release = f"{match.product.title} {cycle.label or cycle.name}" if len(cycles) == 1 else match.name
-    extended = cycle.extended if cycle.extended and cycle.extended >= day else None
-    end = EndOfSupport(cycle.end, maintainer, dates.source, dates.as_of, match.product.id, extended)
-    if cycle.own_file:
-        end = end._replace(source=cycle.own_file.name, as_of=cycle.own_file.as_of, own_file=cycle.own_file)
-    target = choose_target(match.product, cycle, dates.cycles, day)
-    if has_ended:
-        is_still_built = cycle.late_build is not None and day < add_days(cycle.late_build, FRESH_DAYS)
-        standing = Standing.STILL_BUILT if is_still_built else Standing.ENDED
-    else:
-        standing = Standing.MAY_HAVE_ENDED if any(cycle.is_doubted(day) for cycle in cycles) else Standing.SUPPORTED
-    return ProgramSupport(standing, release, end, target=target)
-
-
-def _list_choices(cycles: Sequence[Cycle]) -> tuple[str, ...]:
-    """Return a name for each of several cycles with the same numbers."""
-    if len({cycle.name for cycle in cycles}) > 1:
-        return ()
-    return tuple(cycle.labels[0] for cycle in cycles if cycle.labels)

@@ -5,7 +5,8 @@ Other packages ask `products/`.
 | module | job |
 | --- | --- |
 | `records` | products with their names, their release cycles, and what distributions ship |
-| `names` | takes a written name apart: words, version, and whose package it is |
+| `names` | takes a written name apart: words and versions |
+| `packages` | takes a package apart, and says whose it is |
 | `table` | finds the product for a whole name, in dictionaries |
 | `cycles` | finds the cycles that a version belongs to |
 | `labels` | finds the releases that are not only numbers, and code names |

@@ -13,7 +13,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from supportable.program_dates.names import LONGEST_NAME
+from supportable.program_dates.packages import LONGEST_NAME
 from supportable.program_dates.records import Cycle, End, Numbers, begins_with, numbers_of
 
 _NUMBER = re.compile(r"[0-9]{1,9}(?:\.[0-9]{1,9}){0,5}")

@@ -15,7 +15,8 @@ from typing import NamedTuple
 from supportable.files.decoding import without_invisible
 from supportable.program_dates.labels import Labels
 from supportable.program_dates.loading import load_shipped_programs
-from supportable.program_dates.names import Package, find_origin, find_package, parse_name, parse_package, read_version
+from supportable.program_dates.names import parse_name
+from supportable.program_dates.packages import Package, find_origin, find_package, parse_package, read_version
 from supportable.program_dates.records import (
     Cycle,
     Distribution,

@@ -11,7 +11,8 @@ from supportable.authoring.commands.imports import import_dates
 from supportable.errors import SupportableError
 from supportable.facts.catalogue import Scope
 from supportable.policy.vocabularies import open_scope
-from supportable.products.ends import Standing, judge_match
+from supportable.products.ends import judge_match
+from supportable.products.standings import Standing
 from supportable.program_dates.labels import Labels, make_cycle
 from supportable.program_dates.own_dates import table_in_use
 

@@ -31,7 +31,8 @@ from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tie
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
 from supportable.policy.engine.documents import Document
 from supportable.products.catalogue import Kind, Product, get_listed_product
-from supportable.products.ends import EndOfSupport, ProgramSupport, Standing, describe_source, is_renewed
+from supportable.products.ends import describe_source, is_renewed
+from supportable.products.standings import EndOfSupport, ProgramSupport, Standing
 from supportable.program_dates.records import NoDay, make_vendor_id
 
 _ENDED_TIER = Tier("ended", "Support has ended", Level.UNSUPPORTED, "The release gets no more fixes.")

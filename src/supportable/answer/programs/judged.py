@@ -17,7 +17,7 @@ from supportable.facts.programs import Presence, Program
 
 if TYPE_CHECKING:
     from supportable.products.catalogue import Release
-    from supportable.products.ends import ProgramSupport
+    from supportable.products.standings import ProgramSupport
 
 PROGRAM_DATES = "program-dates"
 """The ids of the rules that stand for the table's dates begin with this."""

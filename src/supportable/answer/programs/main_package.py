@@ -12,7 +12,8 @@ from supportable.facts.programs import Program
 from supportable.names import name_of
 from supportable.policy.engine.compile import CODE_FALSE
 from supportable.products.catalogue import find_listed_release
-from supportable.products.ends import Machine, Standing, find_package_support
+from supportable.products.ends import Machine, find_package_support
+from supportable.products.standings import Standing
 from supportable.program_dates.records import Origin
 
 

@@ -25,8 +25,8 @@ from supportable.formatting.words import day_in_words
 from supportable.names.named_values import Facts
 from supportable.names.secondary import is_desktop
 from supportable.products.catalogue import Kind, find_listed_program, find_release, repeats_facts
-from supportable.products.ends import Standing
 from supportable.products.find import find_present
+from supportable.products.standings import Standing
 
 _LAYER_BY_FIELD = {WORKLOAD_RELEASE: Layer.APPLICATION, OS_RELEASE: Layer.OPERATING_SYSTEM}
 

@@ -15,7 +15,8 @@ from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.products.applications import read_application
 from supportable.products.catalogue import Release, find_listed_program, is_appliance
-from supportable.products.ends import Machine, Standing, find_newest_in_place, find_support, is_undated_package
+from supportable.products.ends import Machine, find_newest_in_place, find_support, is_undated_package
+from supportable.products.standings import Standing
 from supportable.program_dates.own_lists import is_listed_product
 
 

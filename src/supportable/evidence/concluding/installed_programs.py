@@ -38,7 +38,10 @@ def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords,
     if not installed:
         return []
     machines = MachineLookup(records, written_files)
-    programs = [Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint)) for hint in installed]
+    programs = [
+        Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint), publisher=hint.publisher)
+        for hint in installed
+    ]
     return list(map(_with_name_of_engine, programs))
 
 

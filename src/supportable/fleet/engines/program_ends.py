@@ -18,8 +18,9 @@ from supportable.fleet.engines.row_codes import distinct_rows
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.rows.normal_form import DOUBTS, INVENTORY, KEY, deployment_of_row, list_programs, list_unread_systems
 from supportable.products.catalogue import find_listed_program, is_appliance
-from supportable.products.ends import Standing, find_newest_in_place
+from supportable.products.ends import find_newest_in_place
 from supportable.products.main_application import read_program
+from supportable.products.standings import Standing
 from supportable.program_dates.records import Origin
 
 End = Ending | Problem

@@ -127,13 +127,16 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
         yield from _cluster_software(sources, evidence.name)
 
 
-def package_facts(name: str, version: str, source: Source) -> Iterator[ReaderOutput]:
-    """Yield what one installed package shows. Whether there is cluster software is said once, of a whole list."""
+def package_facts(name: str, version: str, source: Source, publisher: str | None = None) -> Iterator[ReaderOutput]:
+    """Yield what one installed package shows. Whether there is cluster software is said once, of a whole list.
+
+    `version` includes the packager's release. `publisher` is RPM's vendor or Debian's maintainer, as the list writes it.
+    """
     for entry in read_package_signs(name, version, source):
         if entry.field != _CLUSTER_SOFTWARE:
             yield entry
     yield from hint_at_package(name, source)
-    yield from hint_at_dated_package(name, version, source)
+    yield from hint_at_dated_package(name, version, source, publisher)
     if name in FIELD_BY_PACKAGE and version_key(version) is not None:
         yield Observation(FIELD_BY_PACKAGE[name], version.partition(":")[2] or version, source, THIS_MACHINE)
 

@@ -15,13 +15,13 @@ from supportable.products.catalogue import find_listed_package
 from supportable.program_dates.records import Origin
 
 
-def hint_at_dated_package(name: str, version: str, source: Source) -> Iterator[ConditionalObservation]:
+def hint_at_dated_package(name: str, version: str, source: Source, publisher: str | None = None) -> Iterator[ConditionalObservation]:
     """Yield the program of a package, if it has end dates. For a database that may be the main application, also whose it is."""
     release = find_listed_package(name, version)
     # Every Linux has its own Python.
     if release is None or release.is_system_tool:
         return
-    yield ConditionalObservation(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version, rank=INSTALLED)
+    yield ConditionalObservation(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version, rank=INSTALLED, publisher=publisher)
     if release.product.has_rules:
         is_from_distribution = release.origin is Origin.DISTRIBUTION
         yield ConditionalObservation(DISTRIBUTION_PACKAGE, is_from_distribution, source, rank=INSTALLED, applications=(release.product.id,))
