@@ -12,6 +12,7 @@ is never relied on: bytes are counted as they are read.
 """
 
 from collections.abc import Callable
+from importlib.util import find_spec
 from io import BytesIO
 from typing import BinaryIO, NamedTuple
 
@@ -235,6 +236,11 @@ def archive_kind(head: bytes) -> str | None:
         if head.startswith(magic) and (kind != "bzip2" or head[4:10] in _BZIP2_BLOCKS):
             return kind
     return "tar" if is_tar(head) else None
+
+
+def can_open(kind: str | None) -> bool:
+    """Whether this Python unpacks a kind of archive. It can be built without zstd."""
+    return kind in ("zip", "tar", "gzip", "bzip2", "xz") or (kind == "zstd" and find_spec("_zstd") is not None)
 
 
 def is_tar(head: bytes) -> bool:

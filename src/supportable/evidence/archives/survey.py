@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import BinaryIO, NamedTuple
 
 from supportable.evidence.archives.kept_files import KeptFile, kept_if_small, kept_parts, may_be_listed
-from supportable.evidence.archives.members import ArchiveStopped, FileRefused, ListedFile, OverLimit, TooLarge, archive_kind
+from supportable.evidence.archives.members import ArchiveStopped, FileRefused, ListedFile, OverLimit, TooLarge, archive_kind, can_open
 from supportable.evidence.archives.roots import MARKER_NAMES, RootFinder, outermost_folder
 from supportable.evidence.archives.search_budget import SearchBudget
 from supportable.evidence.layouts.expected_items import describe_lost_archive
@@ -23,9 +23,8 @@ from supportable.facts.fact import ArchiveLoss, UnreadFile
 
 NESTING_MAX = 3
 """Enough for a zip with the archive of `sos collect`, which holds each node's."""
-_SUPPORTED_KINDS = ("zip", "tar", "gzip", "bzip2", "xz")
-_PACKED_NAMES = (".zip", ".tar", ".tgz", ".tbz", ".tbz2", ".txz", ".gz", ".bz2", ".xz")
-_TAR_NAME = re.compile(r"(?i)\.t(?:ar\b|gz|bz|xz)[^/]*$")
+_PACKED_NAMES = (".zip", ".tar", ".tgz", ".tbz", ".tbz2", ".txz", ".gz", ".bz2", ".xz", ".zst", ".tzst")
+_TAR_NAME = re.compile(r"(?i)\.t(?:ar\b|gz|bz|xz|zst)[^/]*$")
 _NEAR_TOP_DEPTH = 2
 """Down to this depth, a packed file is found under any name."""
 _FOLDERS_MAX = 100_000
@@ -144,7 +143,7 @@ class ArchiveSurvey:
         # A file that cannot be opened is reported as a loose file.
         with suppress(FileRefused, OSError), entry.open() as file:
             kind = archive_kind(file.peek(512)[:512])  # type: ignore[attr-defined]
-            if kind in _SUPPORTED_KINDS:
+            if kind and can_open(kind):
                 self._visit_packed(file, kind, entry.name, nesting)
 
     def _visit_packed(self, file: BinaryIO, kind: str, name: str, nesting: int) -> None:

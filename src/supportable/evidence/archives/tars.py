@@ -25,7 +25,12 @@ if TYPE_CHECKING:
 
 # `xz -9` needs 65 MiB; a header may ask for 4 GiB.
 _XZ_MEMORY_BYTES_MAX = 80 * members.MIB
+FAULTS: tuple[type[Exception], ...]
 FAULTS = (zlib.error, lzma.LZMAError, struct.error, EOFError, OSError, RuntimeError, ValueError, ArithmeticError, LookupError)
+if members.can_open("zstd"):
+    from compression import zstd
+
+    FAULTS += (zstd.ZstdError,)
 _SKIP_REASON_BY_KIND = {
     tar_headers.SYMBOLIC_LINK: "a symbolic link, which is not followed",
     tar_headers.HARD_LINK: "a hard link, which is not followed",
@@ -158,7 +163,10 @@ def packed_members(file: BinaryIO, kind: str, name: str, quota: members.Quota) -
 
 
 def decompressed(file: BinaryIO, kind: str) -> BinaryIO:
-    """Return the unpacked bytes of a file that is compressed with gzip, bzip2 or xz."""
+    """Return the unpacked bytes of a file that is compressed with gzip, bzip2, xz or zstd."""
+    if kind == "zstd":
+        # The library itself refuses a header that asks for more than 128 MiB of memory.
+        return zstd.ZstdFile(file)  # type: ignore[return-value]
     if kind == "gzip":
         return GzipFile(fileobj=file, mode="rb")  # type: ignore[return-value]
     return BZ2File(file) if kind == "bzip2" else io.BufferedReader(_Xz(file))  # type: ignore[return-value]

@@ -33,6 +33,7 @@ from supportable.evidence.archives.members import (
     LoadedFile,
     Quota,
     archive_kind,
+    can_open,
     describe_oversized,
     entries_max,
     printable_name,
@@ -41,7 +42,7 @@ from supportable.evidence.archives.members import (
 )
 from supportable.evidence.readers.reader import UnopenedFile
 
-_ARCHIVE_NAME = re.compile(r"(?i)\.(?:zip|tgz|tbz2?|txz|tar(?:\.\w+)?)$")
+_ARCHIVE_NAME = re.compile(r"(?i)\.(?:zip|tgz|tbz2?|txz|tzst|tar(?:\.\w+)?)$")
 _LINK = "a symbolic link, which is not followed"
 # Opening a pipe without a writer would block forever, and a file can be replaced by a link after it was checked.
 _FLAGS = os.O_RDONLY | getattr(os, "O_NONBLOCK", 0) | getattr(os, "O_CLOEXEC", 0) | getattr(os, "O_BINARY", 0) | getattr(os, "O_NOCTTY", 0)
@@ -267,7 +268,7 @@ def _read_file_or_archive(file: BinaryIO, name: str, quota: Quota) -> Iterator[L
             from supportable.evidence.archives.zips import zip_members
 
             yield from zip_members(file, name, quota)
-        elif kind in ("tar", "gzip", "bzip2", "xz"):
+        elif can_open(kind):
             from supportable.evidence.archives.tars import packed_members, plain_members
 
             yield from plain_members(file, name, quota) if kind == "tar" else packed_members(file, kind, name, quota)
