@@ -16,6 +16,7 @@ import tarfile
 import tracemalloc
 import zipfile
 from collections.abc import Callable, Iterator
+from compression import zstd
 from pathlib import Path
 
 import pytest
@@ -400,7 +401,7 @@ def test_long_and_non_ascii_names_in_a_tar_are_read(form: int, mode: str, tmp_pa
     )
 
 
-@pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, lzma.compress])
+@pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, lzma.compress, zstd.compress])
 def test_a_compressed_file_that_is_not_a_tar_is_skipped(pack: Callable[[bytes], bytes], tmp_path: Path) -> None:
     """A single compressed file is reported, with advice to decompress it."""
     path = file_of(tmp_path / "pe-input.bz2", pack(b"<cib/>"))
@@ -411,8 +412,9 @@ def test_a_compressed_file_that_is_not_a_tar_is_skipped(pack: Callable[[bytes], 
     ("head", "kind"),
     [(b"7z\xbc\xaf\x27\x1c", "7-zip"), (b"Rar!\x1a\x07\x01", "rar"), (b"MSCF\0\0\0\0", "cabinet"), (b"\x28\xb5\x2f\xfd", "zstd")],
 )
-def test_an_unsupported_archive_format_is_named(head: bytes, kind: str, tmp_path: Path) -> None:
-    """An unsupported archive format is reported by name and not passed to the readers."""
+def test_an_unsupported_archive_format_is_named(head: bytes, kind: str, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    """An unsupported archive format is reported by name and not passed to the readers. So is zstd, in a Python without it."""
+    monkeypatch.setitem(sys.modules, "_zstd", None)
     path = file_of(tmp_path / "x", head + bytes(600))
     assert opened(path) == [UnopenedFile("x", f"{kind} archives are not supported: extract it and specify the directory")]
 
@@ -570,7 +572,7 @@ def quick_xz(data: bytes) -> bytes:
 
 
 @pytest.mark.system("unpacks a very large archive")
-@pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, quick_xz])
+@pytest.mark.parametrize("pack", [gzip.compress, bz2.compress, quick_xz, zstd.compress])
 def test_a_bomb_in_a_compressed_tar_is_stopped_while_it_unpacks(
     pack: Callable[[bytes], bytes], tmp_path: Path, peak_mib: Callable[[], float]
 ) -> None:
@@ -700,10 +702,16 @@ def test_an_xz_with_an_oversized_dictionary_is_skipped(tmp_path: Path) -> None:
     assert list(reasons(path).values()) == ["the xz file is truncated or damaged"]
 
 
+def test_a_zstd_with_an_oversized_window_is_skipped(tmp_path: Path) -> None:
+    packer = zstd.ZstdCompressor(options={zstd.CompressionParameter.window_log: 28})
+    path = file_of(tmp_path / "x", packer.compress(tar_bytes(entry("a", b"1"))) + packer.flush())
+    assert list(reasons(path).values()) == ["the zstd file is truncated or damaged"]
+
+
 def test_a_compressed_tar_in_several_streams_is_one_archive(tmp_path: Path) -> None:
     """Parallel compressors write concatenated streams, which are read as one."""
     data = tar_bytes(entry("a", b"1"), entry("b", b"2"))
-    for pack in (gzip.compress, bz2.compress, lzma.compress):
+    for pack in (gzip.compress, bz2.compress, lzma.compress, zstd.compress):
         path = file_of(tmp_path / "x", pack(data[:700]) + pack(data[700:]))
         assert opened(path) == [LoadedFile("x/a", b"1"), LoadedFile("x/b", b"2")]
 
@@ -777,6 +785,7 @@ with zipfile.ZipFile(ZIP, "w", zipfile.ZIP_DEFLATED) as _archive:
         _archive.writestr(zipfile.ZipInfo(_name), _data * 20)
 TAR = tar_bytes(*(entry(name, data * 20) for name, data in FILES.items()), entry("é" * 120, b"1"), entry("l", kind=tarfile.SYMTYPE))
 SAMPLES = {"zip": ZIP.getvalue(), "tar": TAR, "tar.gz": gzip.compress(TAR), "tar.xz": lzma.compress(TAR), "tar.bz2": bz2.compress(TAR)}
+SAMPLES["tar.zst"] = zstd.compress(TAR, options={zstd.CompressionParameter.checksum_flag: 1})
 
 
 @pytest.mark.sampled(one_in=5)
