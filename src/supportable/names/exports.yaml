@@ -42,6 +42,66 @@ attributes:
   cumulative_update: (cumulativeupdate|cu)(level)?
   edition: edition(name)?
 
+# Lists with one row for each machine and installed program. Each header is a regular expression for all of it as written, in any case.
+# A list is a tool's if it has `program` and all `signs`. `details` are the program's version, release and publisher. A proposed
+# mapping marks the `ignored` ones so. Without one of the headers in `machine`, the usual ones name the machine.
+software_lists:
+  # Its manual, "Available inventory fields". Version 5 puts `wazuh.` before `agent.`.
+  Wazuh's dashboard:
+    program: package\.name
+    signs: [package\.version]
+    machine: ['(wazuh\.)?agent\.name', '(wazuh\.)?agent\.id']
+    details: ['package\.(version|vendor)']
+    ignored: ['package\..*', 'wazuh\.(cluster|schema)\..*', '(wazuh\.)?agent\.version', _index]
+  # `GET /syscollector/AGENT/packages`.
+  Wazuh's API:
+    program: name
+    signs: [agent_id, version, format|vendor]
+    machine: [agent_id]
+    details: [version, vendor]
+    ignored: [description, location, source, section, format, architecture]
+  # The tables' files under `specs/`. Fewer columns are recognised by their values, like the list of any other scanner.
+  osquery's rpm_packages, deb_packages and programs:
+    program: (columns\.)?name
+    signs:
+      - (columns\.)?version
+      - (columns\.)?(sha1|epoch|package_group|admindir|maintainer|install_location|install_source|uninstall_string|identifying_number)
+      - (columns\.)?(release|revision|arch|publisher|install_date|language)
+    details: ['(columns\.)?(version|release|vendor|maintainer|publisher)']
+    ignored: ['(columns\.)?(source|arch|status|revision|section|package_group|install_location|install_source|uninstall_string)']
+  # The table DeviceTvmSoftwareInventory of advanced hunting, and "Export software inventory assessment per device".
+  Microsoft Defender:
+    program: SoftwareName
+    signs: [SoftwareVendor, SoftwareVersion, DeviceId|DeviceName|OSPlatform]
+    machine: [DeviceName, DeviceId]
+    details: [SoftwareVendor, SoftwareVersion]
+    ignored: [ProductCodeCpe, DiskPaths, RegistryPaths]
+  # "Intune reports and properties available using Graph API".
+  Intune's AppInvRawData:
+    program: ApplicationName
+    signs: [ApplicationVersion, DeviceId|DeviceName, ApplicationPublisher|ApplicationKey|OSDescription|Platform]
+    machine: [DeviceName, DeviceId]
+    details: [ApplicationPublisher, ApplicationVersion]
+    ignored: [ApplicationId, ApplicationShortVersion]
+  # The rows that `json_machines` makes.
+  GLPI's agent:
+    program: softwares\.name
+    signs: [softwares\.version]
+    machine: [hardware\.name]
+    details: ['softwares\.(version|publisher)']
+    ignored: []
+
+# GLPI's agent writes a JSON document for each machine (glpi-project/inventory_format). Below the key `inside`, it gives a row for
+# each entry of the list `programs`, with these of its `members`. Every row also has the `cells` of the machine.
+json_machines:
+  signs: [deviceid, content]
+  inside: content
+  programs: softwares
+  members: [name, version, publisher]
+  cells: [
+    hardware.name, hardware.vmsystem, operatingsystem.full_name, operatingsystem.name, operatingsystem.version, databases_services,
+  ]
+
 # States of decommissioned machines.
 retired: [
   non-active, retired, disposed, decommissioned, absent, stolen, scrapped, end of life, deleted, sold, archived, inactive, removed,
@@ -78,10 +138,10 @@ role_headers: '(?i)r[oô]ll?e|fun[ck]tion|fonction|position'
 default_instances: [MSSQLSERVER, default]
 
 # Keys under which web services return their rows.
-json_rows: [records, result, results, value, data, items, rows, entities]
+json_rows: [records, result, results, value, data, items, rows, entities, affected_items]
 
 # Keys beside the rows of one page, in lower case and without punctuation: the number of rows on all pages, and what leads to the next.
-json_totals: [count, total, totalcount, totalrecords, odatacount, totalmatches, totalentities]
+json_totals: [count, total, totalcount, totalrecords, odatacount, totalmatches, totalentities, totalaffecteditems]
 json_next: [next, nextlink, odatanextlink, nexttoken, skiptoken, nextpagetoken, continue, marker]
 
 # Foreman's `total` ignores the search. Its `subtotal` counts the matches, and so replaces the total.

@@ -14,7 +14,9 @@ from supportable.files.decoding import without_invisible
 
 _MARKER = r"[•·▪◦‣]|(?:^|(?<=\n))[ \t]*(?:[-*–]|\d\d?[.)]|\(\d\d?\)|[a-z]\)) "
 """What begins an item of a numbered or bulleted list."""
-_SEPARATOR = r"[;|\n]|,(?!\d)|(?<!\d),|(?<!\+)\+(?!\+)"
+LINE_BREAK = r"\n|<br>"
+"""GLPI 10 writes the tag in its CSV files too."""
+_SEPARATOR = rf"[;|]|{LINE_BREAK}|,(?!\d)|(?<!\d),|(?<!\+)\+(?!\+)"
 """The `+` of `C++` and the comma of `9,6` separate nothing."""
 _BETWEEN_PIECES = f"{_MARKER}|{_SEPARATOR}"
 _BETWEEN_NUMBERED_PIECES = rf"{_BETWEEN_PIECES}|(?<= )\d\d?[.)] "

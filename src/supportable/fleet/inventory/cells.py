@@ -132,14 +132,17 @@ def list_texts(column: Column, table: Any) -> Any:
     array = table.column(column.name)
     if column.fallback_column is not None:
         array = texts_with_fallback(array, table.column(column.fallback_column))
-    if column.version_column is None:
-        return array
-    versions = table.column(column.version_column)
+    return array if column.version_column is None else join_columns(array, list_versions(column, table))
+
+
+def list_versions(column: Column, table: Any) -> Any:
+    """Return the versions for a column that has `with`: `8` and `6` give `8.6`, and `1.24` with the `release` `1` gives `1.24-1`."""
+    versions = text_column(table.column(column.version_column))
     if column.minor_column is not None:
         parts = map(text_column, (versions, table.column(column.minor_column)))
         major, minor = (pc.replace_substring_regex(part, WHOLE_WITH_POINT.pattern, r"\1") for part in parts)  # `8.0` is `8`.
         versions = join_columns(major, minor, ".")
-    return join_columns(array, versions)
+    return versions if column.release_column is None else join_columns(versions, table.column(column.release_column), "-")
 
 
 def mask_filled(array: Any) -> Any:

@@ -13,6 +13,7 @@ Bare versions never identify a product by themselves, because `7.9` is a release
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
+from types import MappingProxyType
 from typing import NamedTuple
 
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT
@@ -39,7 +40,8 @@ class NameStrategy(NamedTuple):
     column: str
     options: Mapping[str, str] = {}
     """Further keys for the mapping. `with`: a column to append; `or`: a column to read where this one is empty;
-    `exact`: a column to prefer where it names a release; `of`: the product whose bare versions this column holds."""
+    `exact`: a column to prefer where it names a release; `of`: the product whose bare versions this column holds;
+    `release` and `publisher`: the columns that have these for installed programs."""
     unrecognised: tuple[tuple[str, int], ...] = ()
     """The texts that the table of names does not know, with their numbers of rows."""
     release_rows: int = 0
@@ -53,7 +55,7 @@ class NameStrategy(NamedTuple):
 
     @property
     def columns(self) -> list[str]:
-        others = [self.options.get(key) for key in ("or", "with", "exact")]
+        others = [self.options.get(key) for key in ("or", "with", "exact", "release", "publisher")]
         return [name for name in (self.column, *others, self.minor) if name]
 
     def text(self, row: SampleRow) -> str | None:
@@ -81,11 +83,14 @@ class NameStrategy(NamedTuple):
         return texts
 
 
-def choose_strategies(roles: ColumnsByRole, rows: Sequence[SampleRow], headers: Sequence[str]) -> dict[str, NameStrategy]:
-    """Return the best strategy for each role that has one. No column is used for two roles."""
+def choose_strategies(
+    roles: ColumnsByRole, rows: Sequence[SampleRow], headers: Sequence[str], given: Mapping[str, NameStrategy] = MappingProxyType({})
+) -> dict[str, NameStrategy]:
+    """Return the best strategy for each role that has one, unless it is `given`. No column is used for two roles."""
     strategies: dict[str, NameStrategy] = {}
+    roles = value_roles.without_columns(roles, [name for strategy in given.values() for name in strategy.columns])
     for role in value_roles.TABLE_BY_ROLE:
-        strategy = _best_strategy(role, roles, rows, headers)
+        strategy = given.get(role) or _best_strategy(role, roles, rows, headers)
         if strategy is None:
             continue
         if role == "system":

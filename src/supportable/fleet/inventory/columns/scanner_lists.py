@@ -13,6 +13,7 @@ from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import ColumnsByRole, guess_roles, header_spellings, is_known_header, subject_of
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.columns.name_columns import NameStrategy, names_release, version_columns
+from supportable.fleet.inventory.columns.tool_lists import find_tool_list
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.rows.normal_form import INVENTORY
 
@@ -107,9 +108,11 @@ def _has_several_systems(name: str, host: str, roles: ColumnsByRole, rows: Seque
 
 def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, rows: Sequence[SampleRow]) -> list[ColumnProfile]:
     """Return the profiles with the column of programs marked, and those that describe a program."""
+    tool_list = find_tool_list([profile.name for profile in profiles])
+    details = tool_list.details if tool_list else ()
     marked = []
     for profile in profiles:
-        describes_programs = bool(profile.values) and _differs_on_machines(profile.name, programs.host, rows)
+        describes_programs = profile.name in details or (bool(profile.values) and _differs_on_machines(profile.name, programs.host, rows))
         profile = profile._replace(lists_installed=profile.name == programs.name, has_programs=profile.name == programs.host)
         marked.append(profile._replace(describes_programs=describes_programs))
     return marked

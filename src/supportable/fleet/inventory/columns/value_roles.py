@@ -28,6 +28,7 @@ NAMING_ROLES = ("machine", "cluster", "customer", "owner", "environment", "insta
 _MACHINE_ROLES = ("machine", "system", "system version", "platform", "hardware", "maker", "service", "status", "virtual")
 _LETTERS_AT_MOST = 120
 _FLAG_SHARE = 0.5
+_JSON_VALUE = re.compile(r'\{\s*"|\[\s*["{]')
 _SHARES_WITHOUT_HEADER = {"system": 0.3, "product": 0.2}
 """A column gets one of these roles by its values alone if more than this share of them are known names."""
 
@@ -38,7 +39,9 @@ def roles_from_profiles(profiles: Sequence[ColumnProfile]) -> dict[str, list[str
     by_header = header_roles.guess_roles([profile.name for profile in profiles])
     roles = without_columns(by_header, [profile.name for profile in profiles if not profile.values])
     hosts = [name for name, profile in profiles_by_name.items() if profile.has_programs]
-    roles["machine"] = list(dict.fromkeys((*roles.get("machine", ()), *hosts)))
+    roles["machine"] = list(dict.fromkeys((*hosts, *roles.get("machine", ()))))
+    for role in NAMING_ROLES:
+        roles[role] = [name for name in roles.get(role, ()) if not holds_json(profiles_by_name[name])]
     _split_cluster_columns(roles, profiles_by_name)
     _drop_misleading_headers(roles, profiles_by_name)
     if not roles["machine"] and not roles["cluster"]:
@@ -203,6 +206,11 @@ def _is_name_in_table(role: str, text: str) -> bool:
     parsed = parse_names(text, field=main_field)
     is_fully_read = not parsed.unread_spans and not parsed.corrections
     return is_fully_read and bool(parsed.ambiguities)
+
+
+def holds_json(profile: ColumnProfile) -> bool:
+    """Whether a column has objects or lists of JSON, so that it cannot hold names."""
+    return any(_JSON_VALUE.match(text) for text, _ in profile.values)
 
 
 def is_flag(profile: ColumnProfile) -> bool:

@@ -62,6 +62,7 @@ def to_json_lines(
         return path, None
     if document is None:
         return path, None
+    document = _list_programs_of_machine(document) or document
     lists = _find_lists(document)
     if key not in lists and _is_single_row(document, lists, key_columns):
         return (_write_lines(json.dumps(document) + "\n", folder, place) if rest else path), None
@@ -72,6 +73,19 @@ def to_json_lines(
     others = tuple(name for name in lists if name != chosen_key)
     page = ExportPage(path, chosen_key, len(lists[chosen_key]), sha256(lines.encode()).hexdigest(), _read_paging(document), others)
     return _write_lines(lines, folder, place), page
+
+
+def _list_programs_of_machine(document: Any) -> list[dict[str, Any]] | None:
+    """Return a row for each installed program, if the document is a known agent's report on one machine."""
+    form = known_exports()["json_machines"]
+    if not isinstance(document, dict) or not document.keys() >= set(form["signs"]) or not isinstance(document[form["inside"]], dict):
+        return None
+    cells = dict(_flatten_row(document[form["inside"]]))
+    programs = cells.get(form["programs"]) or [{}]
+    machine = {name: cells.get(name) for name in form["cells"]}
+    if not any(machine.values()) or not isinstance(programs, list) or not all(isinstance(program, dict) for program in programs):
+        return None
+    return [machine | {f"{form['programs']}.{name}": program.get(name) for name in form["members"]} for program in programs]
 
 
 def _write_lines(lines: str, folder: Path, place: Place) -> Path:
@@ -133,6 +147,9 @@ def _find_lists(document: Any) -> dict[str, list[Any]]:
     is_page = any(map(leads_to_next_page, document))
     lists = {}
     for key, value in document.items():
+        if isinstance(value, dict) and key in known_exports()["json_rows"]:
+            # Wazuh has its rows under `data.affected_items`.
+            lists |= {inner: rows for inner, rows in value.items() if inner in known_exports()["json_rows"] and isinstance(rows, list)}
         if not isinstance(value, list):
             continue
         if value:

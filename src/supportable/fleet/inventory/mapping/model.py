@@ -118,6 +118,10 @@ class Column(NamedTuple):
     """A column whose text is appended to this one's."""
     minor_column: str | None = None
     """A column with the minor version, which is appended to `version_column` after a dot."""
+    release_column: str | None = None
+    """A column with a package's release, such as `1.el9`, which is appended to `version_column` after a hyphen."""
+    publisher_column: str | None = None
+    """A column that says who built each installed program."""
     ignore_others: bool = False
     """Whether to ignore unrecognised text, because the column also contains unrelated values."""
     dates: str | None = None
@@ -410,7 +414,8 @@ class InventoryMapping(NamedTuple):
         for list_column in self.lists:
             places.setdefault(list_column.name, list_column.place)
         for column in self.columns:
-            for other in filter(None, (column.version_column, column.minor_column, column.fallback_column, column.exact_column)):
+            versions = (column.version_column, column.minor_column, column.release_column)
+            for other in filter(None, (*versions, column.publisher_column, column.fallback_column, column.exact_column)):
                 places.setdefault(other, column.place)
         for name, _ in self.leave_out:
             places.setdefault(name, self.place)

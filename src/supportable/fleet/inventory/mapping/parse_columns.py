@@ -23,7 +23,7 @@ from supportable.fleet.inventory.mapping.yaml_values import optional_word_at, pa
 from supportable.names.short_releases import KERNEL
 
 IGNORED = "ignored"
-_ONLY_WITH_NAMES = ("with", "or", "exact", "of", "extra", "installed")
+_ONLY_WITH_NAMES = ("with", "or", "exact", "of", "extra", "installed", "release", "publisher")
 COLUMN_KEYS = ("field", "names", "each", "columns", "values", "absent", "unknown", "item", *_ONLY_WITH_NAMES, "others", "also")
 
 
@@ -165,6 +165,10 @@ def _add_name_table(
     is_installed = optional_word_at(node, "installed", problems, tuple(parse_fields.TRUTHS)) == "true"
     if is_installed and targets[:1] != (WORKLOAD_PRODUCT,):
         problems.add("`installed` applies only to a column of applications", node.place, "use it together with `names: products`")
+    if node.get("release") is not None and not (is_installed and versions):
+        problems.add("`release` applies only to installed programs with versions", node.place, "add `installed: true` and `with: COLUMN`")
+    if node.get("publisher") is not None and not is_installed:
+        problems.add("`publisher` applies only to installed programs", node.place, "add `installed: true`")
     return column._replace(
         fields=fields,
         translations=entries,
@@ -172,6 +176,8 @@ def _add_name_table(
         name_fields=targets,
         version_column=versions[0] if versions else None,
         minor_column=versions[1] if len(versions) > 1 else None,
+        release_column=optional_word_at(node, "release", problems),
+        publisher_column=optional_word_at(node, "publisher", problems),
         ignore_others=_ignores_others(node, problems),
         is_extra=optional_word_at(node, "extra", problems, tuple(parse_fields.TRUTHS)) == "true",
         is_installed=is_installed,

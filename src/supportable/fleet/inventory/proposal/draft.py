@@ -14,16 +14,26 @@ from typing import NamedTuple
 
 from supportable.files.yaml_text import quoted
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile, FieldProposal, propose_field
-from supportable.fleet.inventory.columns.header_roles import ColumnsByRole, header_spellings, identify_export
+from supportable.fleet.inventory.columns.header_roles import ColumnsByRole, header_spellings, identify_export, is_about_other_software
 from supportable.fleet.inventory.columns.key_columns import KeyProposal, SampleRow, names_cluster, propose_key
 from supportable.fleet.inventory.columns.name_columns import RELEASE_FIELD_BY_ROLE, NameStrategy, choose_strategies, find_extra_strategies
-from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE, is_flag, read_as_role, roles_from_profiles, without_columns
+from supportable.fleet.inventory.columns.tool_lists import VERSION_AFTER_DASH, find_tool_list
+from supportable.fleet.inventory.columns.value_roles import (
+    TABLE_BY_ROLE,
+    holds_json,
+    is_flag,
+    read_as_role,
+    roles_from_profiles,
+    without_columns,
+)
 from supportable.fleet.inventory.mapping.cell_values import WHOLE_WITH_POINT
 from supportable.fleet.inventory.mapping.known_exports import export_pattern
 from supportable.fleet.inventory.mapping.model import NODE_NAME, ROW_NUMBER
+from supportable.fleet.inventory.mapping.parse_columns import IGNORED
 from supportable.fleet.inventory.proposal import column_lines
 from supportable.fleet.inventory.proposal.cluster_columns import rejected_cluster_columns
 from supportable.fleet.inventory.proposal.purchase_columns import lines_of_purchases
+from supportable.products.lists import LINE_BREAK
 
 NAMES_LISTED = 200
 _INSTANCES_AT_MOST = 8
@@ -79,7 +89,8 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], 
     The steps fill `draft.lines` and `draft.used_columns` in place, so `draft.unused_profiles` shrinks: an earlier step chooses first.
     """
     named_after_fields = [profile for profile in profiles if column_lines.is_field_name(profile.name)]
-    draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields], rows)
+    ignored = _list_ignored_columns(profiles)
+    draft = _choose_layout([profile for profile in profiles if profile not in named_after_fields and profile.name not in ignored], rows)
     key, roles, strategies, lines = draft.key, draft.roles, draft.strategies, draft.lines
     # The columns that the layout has chosen, and those whose header is the name of a field.
     if key.machine:
@@ -117,7 +128,29 @@ def draft_mapping(profiles: Sequence[ColumnProfile], rows: Sequence[SampleRow], 
     has_application = any(TABLE_BY_ROLE["product"] in line.target or "workload." in line.target for line in lines.values())
     if not has_application:
         lines.update(column_lines.lines_of_presence(draft.unused_profiles))
-    return draft._replace(field_proposals=others, lines=column_lines.without_repeated_fields(lines))
+    lines = column_lines.without_repeated_fields(lines) | dict.fromkeys(ignored, column_lines.ColumnLine(IGNORED))
+    return draft._replace(field_proposals=others, lines=lines)
+
+
+def _list_ignored_columns(profiles: Sequence[ColumnProfile]) -> list[str]:
+    """Return the columns of a known tool that say nothing about the machine, or GLPI's names beside its names with versions."""
+    if tool_list := find_tool_list([profile.name for profile in profiles]):
+        return [profile.name for profile in profiles if profile.values and profile.name in tool_list.ignored]
+    lists = [profile for profile in profiles if _lists_installed_in_cell(profile)]
+    with_versions = [profile for profile in lists if _has_version_on_most_lines(profile)]
+    return [profile.name for profile in lists if with_versions and profile not in with_versions]
+
+
+def _lists_installed_in_cell(profile: ColumnProfile) -> bool:
+    """Whether a column is GLPI's `Software - Name`. Its column of versions has the same header, so both may have been numbered."""
+    header = re.sub(r" \(\d\)$", "", profile.name)
+    is_software = re.fullmatch(export_pattern("parts", "installed software"), header_spellings(header)[0])
+    return bool(is_software and " - " in header and profile.values)
+
+
+def _has_version_on_most_lines(profile: ColumnProfile) -> bool:
+    lines = [line.strip() for text, _ in profile.values for line in re.split(LINE_BREAK, text)]
+    return sum(bool(re.search(VERSION_AFTER_DASH, line)) for line in lines) > len(lines) / 2
 
 
 def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[SampleRow]) -> MappingDraft:
@@ -130,10 +163,8 @@ def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[SampleRow]) -> 
         if not profile.describes_programs and (proposal := propose_field(profile)):
             proposals[profile.name] = proposal
     roles, others, has_node_columns = _detect_numbered_nodes(roles_from_profiles(profiles), proposals)
-    strategies = choose_strategies(roles, rows, headers)
-    if installed := _find_installed_column(profiles, roles):
-        versions = roles.get("product version", ())[:1]
-        strategies["product"] = NameStrategy(installed, {"with": versions[0]} if versions else {}, is_installed=True)
+    installed = _choose_installed_strategy(profiles, roles)
+    strategies = choose_strategies(roles, rows, headers, {"product": installed} if installed else {})
     software_columns = {column for strategy in strategies.values() for column in strategy.columns}
 
     # The software was chosen first, because a `Cluster` with unrelated operating systems is no failover cluster, and so no key.
@@ -173,13 +204,24 @@ def _choose_layout(profiles: list[ColumnProfile], rows: Sequence[SampleRow]) -> 
     )
 
 
-def _find_installed_column(profiles: Sequence[ColumnProfile], roles: ColumnsByRole) -> str | None:
-    """Return the column in which a scanner lists all installed software, with a row for each program or with all in one cell."""
-    marked = [profile.name for profile in profiles if profile.lists_installed]
-    # GLPI, which takes its data from an agent, writes all headers as `GROUP - FIELD`.
-    of_glpi = [name for name in roles.get("product", ()) if " - " in name]
-    in_one_cell = [name for name in of_glpi if re.fullmatch(export_pattern("parts", "installed software"), header_spellings(name)[0])]
-    return next(iter((*marked, *in_one_cell)), None)
+def _choose_installed_strategy(profiles: Sequence[ColumnProfile], roles: ColumnsByRole) -> NameStrategy | None:
+    """Return how to read a scanner's list of all installed software, which has a row for each program, or all in one cell."""
+    lists = [profile for profile in profiles if profile.lists_installed] or list(filter(_lists_installed_in_cell, profiles))
+    if not lists:
+        return None
+    options = {}
+    versions = roles.get("product version", ())
+    releases = [name for name in versions if header_spellings(name)[-1] == "release"]
+    if versions and not _has_version_on_most_lines(lists[0]):
+        options["with"] = min(versions, key=lambda name: name in releases)
+        if releases and options["with"] not in releases:
+            options["release"] = releases[0]
+    # A `Vendor` that is the same in all rows of a machine may have made its hardware.
+    of_programs = {profile.name for profile in profiles if profile.describes_programs}
+    for name in roles.get("publisher", ()):
+        if name in of_programs or "release" in options or is_about_other_software(name):
+            options.setdefault("publisher", name)
+    return NameStrategy(lists[0].name, options, is_installed=True)
 
 
 def _choose_labels(roles: ColumnsByRole, key: KeyProposal, rows: Sequence[SampleRow]) -> list[str]:
@@ -273,7 +315,7 @@ def _key_from_profiles(
     `fullest` is the number of values in the fullest column.
     """
     with_values = [profile for profile in profiles if profile.values and not _DATE.fullmatch(profile.values[0][0])]
-    usable = {profile.name: profile for profile in with_values if not is_flag(profile)}
+    usable = {profile.name: profile for profile in with_values if not is_flag(profile) and not holds_json(profile)}
     # These have the name of the row's only machine, and not that of one of several numbered nodes.
     machine_columns = [name for name, proposal in others.items() if name in usable and proposal.field == NODE_NAME and not proposal.item]
     candidates = [name for name in usable if name not in machine_columns]

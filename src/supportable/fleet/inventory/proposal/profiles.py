@@ -20,9 +20,10 @@ from supportable.fleet.inventory.columns import name_columns
 from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import ColumnsByRole, identify_export
 from supportable.fleet.inventory.columns.key_columns import SampleRow
-from supportable.fleet.inventory.columns.scanner_lists import find_program_column, mark_programs
+from supportable.fleet.inventory.columns.scanner_lists import ProgramColumn, find_program_column, mark_programs
 from supportable.fleet.inventory.columns.secret_columns import describe_secret_columns
 from supportable.fleet.inventory.columns.shown_cells import ShowCell, hide_cell
+from supportable.fleet.inventory.columns.tool_lists import find_tool_list
 from supportable.fleet.inventory.columns.value_roles import roles_from_profiles
 from supportable.fleet.inventory.formats.noted_secrets import ShownCells
 from supportable.fleet.inventory.formats.opening import Inventory
@@ -88,20 +89,41 @@ def propose_mapping(inventory: Inventory, *, shows_cells: bool = True) -> str:
     profiles = profile_columns(inventory)
     if not any(profile.filled for profile in profiles):
         raise _explain_missing_rows(inventory)
+    choose = partial(_choose_shown, inventory) if shows_cells else lambda _: hide_cell
+    if programs := _find_programs_of_tool(inventory, profiles):
+        return _propose_for_programs(inventory, profiles, programs, choose)
     roles = roles_from_profiles(profiles)
     rows = _sample_rows(inventory, profiles, roles)
     programs = find_program_column(roles, rows)
-    choose = partial(_choose_shown, inventory) if shows_cells else lambda _: hide_cell
     if programs is None:
         return _write_proposal(inventory, profiles, rows, choose)
-    whole_rows = read_first_rows(inventory, [profile.name for profile in profiles if profile.values])
-    as_programs = _write_proposal(inventory, mark_programs(profiles, programs, whole_rows), whole_rows, choose)
+    as_programs = _propose_for_programs(inventory, profiles, programs, choose)
     if programs.is_certain:
         return as_programs
     name, host = key_text(programs.name), key_text(programs.host)
     as_machines = _write_proposal(inventory, profiles, rows, choose)
     first_choice = f"# `{name}` has the programs on each `{host}`\n{as_programs}"
     return f"{first_choice}{CHOICE_SEPARATOR}# `{name}` has the names of machines\n{as_machines}"
+
+
+def _find_programs_of_tool(inventory: Inventory, profiles: Sequence[ColumnProfile]) -> ProgramColumn | None:
+    """Return the column of programs if the headers are those of a known tool's list, which must name its machines."""
+    tool_list = find_tool_list([profile.name for profile in profiles])
+    if tool_list is None:
+        return None
+    if tool_list.machine is None:
+        hint = "export it with the names of the machines, or add them in a column `hostname`"
+        raise InventoryError(
+            f"`{tool_list.program}` has installed programs, but no column names their machines", Place(inventory.where), hint
+        )
+    return ProgramColumn(tool_list.program, tool_list.machine, is_certain=True)
+
+
+def _propose_for_programs(
+    inventory: Inventory, profiles: Sequence[ColumnProfile], programs: ProgramColumn, choose_shown: Callable[[str], ShowCell]
+) -> str:
+    rows = read_first_rows(inventory, [profile.name for profile in profiles if profile.values])
+    return _write_proposal(inventory, mark_programs(profiles, programs, rows), rows, choose_shown)
 
 
 def _write_proposal(

@@ -53,7 +53,8 @@ def _describe_key(mapping: InventoryMapping) -> str:
 def _list_headers(column: Column) -> str:
     # The keys of one JSON object share a long prefix.
     prefix = column.name.rpartition(".")[0] + "."
-    versions = [name.removeprefix(prefix) for name in (column.version_column, column.minor_column) if name]
+    details = (column.version_column, column.minor_column, column.release_column, column.publisher_column)
+    versions = [name.removeprefix(prefix) for name in details if name]
     headers = " + ".join(f"`{name}`" for name in (column.name, *versions))
     if column.exact_column is not None:
         headers = f"`{column.exact_column}` or {headers}"

@@ -3,10 +3,13 @@
 A program with end dates is recorded as installed. Any other is only counted: it changes no result, and a machine has hundreds.
 """
 
+from typing import Any, NamedTuple
+
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
-from supportable.fleet.inventory.cells import map_texts, rows_by_text, text_column
-from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
+from supportable.fleet.inventory.cells import join_columns, list_versions, rows_by_text, text_column
+from supportable.fleet.inventory.columns.tool_lists import VERSION_AFTER_DASH
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import NO_FACTS, is_placeholder
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.model import Column
@@ -17,41 +20,73 @@ from supportable.fleet.rows.normal_form import INVENTORY
 from supportable.fleet.rows.unchecked import Reason, UncheckedProgram
 from supportable.products.applications import read_application, write_program
 from supportable.products.catalogue import is_client_package
+from supportable.products.lists import LINE_BREAK
 from supportable.products.other_programs import names_release
+from supportable.redaction.text import redact_with_accounts
+
+
+class _Entries(NamedTuple):
+    """Arrays with one place for each entry of the lists in a batch. A text ends with its version, if it has one apart."""
+
+    texts: Any
+    versions: Any
+    publishers: Any
+    rows: Any
 
 
 def take_installed(
     column: Column, array: pyarrow.Array, table: pyarrow.RecordBatch, keys: pyarrow.Array, *, marks: ProgramMarks, tally: InventoryTally
 ) -> pyarrow.Array:
     """Record the programs in `array`, a column of `table`, under their rows' `keys`. Return it with only the cluster software left."""
-    texts = text_column(array)
-    versions = text_column(table.column(column.version_column)) if column.version_column else None
-    remaining = {}
+    entries = _list_entries(column, text_column(array), table)
+    cluster_software: dict[int, list[str]] = {}
     undated = numpy.zeros(len(keys), int)
-    for text, rows in rows_by_text(texts):
-        version = versions[rows[0]].as_py() if versions is not None else None
-        programs, cluster_software = [], []
-        # Beside a column of versions, a cell is one name, whatever commas it has.
-        for name in filter(None, column.split(text) if versions is None else [column.rename(text)]):
+    for _, places in rows_by_text(join_columns(entries.texts, entries.publishers, "\n")):
+        text, version, publisher = (cells[places[0]].as_py() for cells in (entries.texts, entries.versions, entries.publishers))
+        rows = entries.rows[places]
+        programs = []
+        # Beside its version, a text is one name, whatever commas it has.
+        for name in filter(None, [column.rename(text)] if version or column.version_column else column.split(text)):
             facts = column.read(name).whole
             if facts and WORKLOAD_PRODUCT not in facts:  # Such as `Pacemaker`, which is read later like any other cell.
-                cluster_software.append(name)
+                for row in rows:
+                    cluster_software.setdefault(row, []).append(name)
                 continue
             program = _read_dated_program(column, name, version)
             if program is None and is_placeholder(name):
                 continue
             tally.count_installed(column.name, name, is_dated=program is not None)
             if program:
-                programs.append(program._replace(presence=Presence.INSTALLED, column=column.name))
+                programs.append(program._replace(presence=Presence.INSTALLED, column=column.name, publisher=_clean_publisher(publisher)))
             elif skipped := _find_skipped(column, split_version(name, version, column)):
                 tally.add_unchecked([skipped], keys.take(rows).to_pylist())
             else:
                 undated[rows] += 1
         if programs:
             marks.add_rows(programs, table, keys, rows)
-        remaining[text] = "; ".join(cluster_software) or None
     marks.count_undated(undated, table, keys)
-    return map_texts(texts, remaining.get)
+    remaining = numpy.full(len(keys), None)
+    for row, names in cluster_software.items():
+        remaining[row] = "; ".join(names)
+    return pyarrow.array(remaining, pyarrow.string())
+
+
+def _list_entries(column: Column, texts: pyarrow.Array, table: pyarrow.RecordBatch) -> _Entries:
+    """Return the entries of a column: its cells if another column has the versions, and otherwise their lines."""
+    if column.version_column:
+        versions, rows = list_versions(column, table), numpy.arange(len(texts))
+    else:
+        lines_by_row = pc.split_pattern_regex(texts, LINE_BREAK)
+        lines, rows = text_column(lines_by_row.flatten()), pc.list_parent_indices(lines_by_row).to_numpy()
+        versions = pc.struct_field(pc.extract_regex(lines, VERSION_AFTER_DASH), "version")
+        texts = pc.replace_substring_regex(lines, VERSION_AFTER_DASH, r" \1")
+    publishers = table.column(column.publisher_column).take(rows) if column.publisher_column else pyarrow.nulls(len(rows))
+    return _Entries(texts, versions, text_column(publishers), rows)
+
+
+def _clean_publisher(cell: str | None) -> str | None:
+    """Return the publisher as it may be stored: a package's maintainer has an email address."""
+    return None if cell is None or is_placeholder(cell) else redact_with_accounts(cell)
 
 
 def _find_skipped(column: Column, program: Program) -> UncheckedProgram | None:

@@ -297,6 +297,7 @@ def _start_tally(inventory: Inventory, mapping: InventoryMapping, columns: dict[
     mapped = {resolve_column(name, columns) for name in mapping.columns_read()}
     tally = InventoryTally((name for name in columns if name not in mapped), inventory.ignored)
     unread_secrets = [name for name in inventory.secret_columns() if name not in mapped]
-    tally.ignored_columns = [name for name in mapping.ignored if resolve_column(name, columns) in columns]
+    if not mapping.is_proposed:  # The summary of a proposal lists them as not used.
+        tally.ignored_columns = [name for name in mapping.ignored if resolve_column(name, columns) in columns]
     tally.secrets = tuple(describe_secrets(unread_secrets, mapping))
     return tally

@@ -73,9 +73,10 @@ exports:
         name, display name, ARP display name, package, package name, columns name, Anzeigename, Bezeichnung, Paket, nom, nom complet,
         paquet, nombre, nome, naam, nazwa,
       ]
-      # Lansweeper writes SoftwarePublisher, and Azure Migrate Provider.
+      # Lansweeper writes SoftwarePublisher, Azure Migrate Provider, and osquery's `deb_packages` maintainer.
       publisher: [
         publisher, software publisher, application publisher, vendor, software vendor, provider, Herausgeber, éditeur, logiciels éditeur,
+        maintainer,
       ]
       product version: [
         application version, app version, product version, product release, Anwendungsversion, Produktversion, Version der Anwendung,
