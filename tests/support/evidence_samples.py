@@ -567,6 +567,7 @@ SAMPLES: dict[str, tuple[Sample, ...]] = {
         ("nodes.json", FAILOVER),
     ),
     "powershell_printed": (("servers.txt", PRINTED), ("nodes.txt", PRINTED_TABLE), ("resources.txt", RESOURCES)),
+    "program_tables": (("wmic.txt", b"Name     Version\nNode.js  16.20.2\n"),),
     "powershell_csv": (("cluster.csv", POWERSHELL_CSV),),
     "vmx": (("node.vmx", VMX),),
     "vmware_tools": (("session.txt", VMWARE_TOOLS),),

@@ -261,6 +261,7 @@ FORMATS = (
         commands=(Command("systeminfo", on_windows=True),),
         openings=(Opening("systeminfo", ("Host Name:  ",), once=True),),
     ),
+    Format("windows.program_tables", ("Name ", "Name=", "Name,", "Name\r", "Name\n", "-" * 20)),
     Format(
         "linux.package_list",
         (
@@ -426,6 +427,7 @@ PARAGRAPH_READERS = {
     "crm-report": _OF_STATUS,
     "pcs-config": ("pcs-stonith", "pcs-quorum-config", "pacemaker-option-lines"),
     "crm-configure": ("pacemaker-option-lines",),
+    "program-tables": ("sql-server-version", "database-versions", "query-results"),
 }
 """For a reader, those that would recognise one of its paragraphs. Such a paragraph begins no new output."""
 

@@ -6,13 +6,21 @@ Windows lists far fewer programs, and all are kept, so that a user's own dates c
 
 from collections.abc import Iterable, Iterator
 
-from supportable.evidence.readers.naming.machines import short_printable_text
+from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, ConditionalObservation
 from supportable.facts.fact import THIS_MACHINE, Source
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE
 from supportable.products.catalogue import find_listed_package
+from supportable.products.cut_names import may_begin_dated_name
 from supportable.program_dates.records import Origin
+
+_DOTS = ("...", "…")
+_PROVIDERS_OF_NO_PROGRAMS = ("msu", "PowerShellGet", "NuGet")
+"""`Get-Package` also lists Windows updates, PowerShell modules and libraries."""
+_NO_VERSIONS = ("Unknown", "< ", "> ")
+"""What winget prints for a version that it does not know, or only knows to be below or above another."""
 
 
 def hint_at_dated_package(name: str, version: str, source: Source, publisher: str | None = None) -> Iterator[ConditionalObservation]:
@@ -28,11 +36,24 @@ def hint_at_dated_package(name: str, version: str, source: Source, publisher: st
 
 
 def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[ConditionalObservation]:
-    """Yield the programs of the registry's `Uninstall` keys, of `Win32_Product` or of `Get-Package`."""
+    """Yield the programs of the registry's `Uninstall` keys, of `Win32_Product`, `Get-Package` or winget.
+
+    `Microsoft SQL Server 2012 Nat...` may be the server or a client. For such an entry, raise `UnreadableEvidence` after the others.
+    """
+    cut_short: list[Place] = []
     for entry in entries:
-        key = "DisplayName" if "DisplayVersion" in entry.names else "Name"
-        name, cell = short_printable_text(entry.word(key)), entry.get(key)
-        if name and cell:
-            version = short_printable_text(entry.word("DisplayVersion") or entry.word("Version"))
-            source = Source(entry.file, cell.line, "installed programs")
-            yield ConditionalObservation(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version or "", rank=INSTALLED)
+        key = "DisplayName" if "DisplayName" in entry.names else "Name"
+        name, cell, version = entry.word(key), entry.get(key), entry.word("DisplayVersion") or entry.word("Version")
+        if cell is None or entry.word("ProviderName") in _PROVIDERS_OF_NO_PROGRAMS:
+            continue
+        is_cut = name.endswith(_DOTS) or version.endswith(_DOTS)
+        if is_cut and may_begin_dated_name(name):
+            cut_short.append(Place(entry.file, cell.line))
+        elif shown_name := short_printable_text(name):
+            written = None if version.startswith(_NO_VERSIONS) else short_printable_text(version)
+            source, publisher = Source(entry.file, cell.line, "installed programs"), entry.word("Publisher") or entry.word("Vendor")
+            machine = machine_name(entry.word("PSComputerName"), entry.word("Node"))
+            hint = ConditionalObservation(INSTALLED_PROGRAM, shown_name, source, machine, written=written or "", rank=INSTALLED)
+            yield hint._replace(publisher=short_printable_text(publisher))
+    if cut_short:
+        raise UnreadableEvidence("this entry is cut short, and may be a program that has ended", cut_short[0])
