@@ -266,7 +266,7 @@ def test_a_silent_node_and_an_expiring_token_are_announced_once(database, time):
         if day in (0, 1, 9):
             database.write("UPDATE node_reports SET heard_at = ?", clock.now())
         scans.scan_nodes(database, timedelta(hours=60))
-        scans.scan_tokens(database)
+        scans.scan_tokens(database, settings_of())
         sent[day] = subjects(database, RED, BLUE)
         time.shift(timedelta(days=1, seconds=1))
 
@@ -282,7 +282,7 @@ def test_every_kind_of_token_is_announced_to_its_owner_before_it_expires(databas
     for may in TOKEN_RIGHTS:
         values = (may, may, may, clock.now(timedelta(days=5)))
         database.write(f"INSERT INTO keys ({columns}) VALUES (?, 'token', 'local', '', ?, ?, '', ?, 'Red')", *values)
-        scans.scan_tokens(database)
+        scans.scan_tokens(database, settings_of())
         sent = subjects(database, RED, BLUE)
 
         assert list(sent) == ["red"]

@@ -5,7 +5,7 @@ with lines for each new problem and its fix, for what the nodes disagree on, and
 `moved_date_events` tells of each end of support that a policy update has moved.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import NamedTuple
 
@@ -21,6 +21,8 @@ from supportable.serve.storage import summaries
 from supportable.serve.storage.database import Database
 
 WORSE, UNKNOWN, BETTER, NEW = "worse", "open", "better", "new"
+DISPUTED, AGREED = "disputed", "agreed"
+"""The keys in an event's details for the fields on which sources disagree, and for the outcome."""
 _PROBLEMS_SHOWN, _DISAGREEMENTS_SHOWN = 5, 3
 
 
@@ -77,7 +79,7 @@ def change_event(database: Database, transition: Transition) -> Event | None:
     if change is None or (before is None and not after.problems):
         return None
     kind, _ = change
-    details = {"status": after.status, "cause": transition.causes[-1].kind, "run": transition.run}
+    details: dict[str, str] = {}
     is_same_owner = transition.earlier_owner == transition.owner
     to_name = summaries.list_new_problems(before, after) if before and is_same_owner else after.problems
     disagreements = find_disagreements(database, transition.deployment, [field for problem in to_name for field in problem.fields])
@@ -91,7 +93,31 @@ def change_event(database: Database, transition: Transition) -> Event | None:
     else:
         summary, lines = _describe_change(before, after, change, transition.day, disagreements)
         details |= {"previous_status": before.status, "change": kind}
-    causes = transition.causes if is_same_owner else transition.causes[-1:]
+        if kind == UNKNOWN and (decisive := _list_decisive(before, after, disagreements)):
+            details[DISPUTED] = " ".join(dict.fromkeys(disagreement.field for disagreement in decisive))
+    return _make_event(transition, summary, lines, details)
+
+
+def agreement_event(transition: Transition, agreed: Sequence[str], event: Event | None) -> Event:
+    """Return the event for the end of a disagreement. `agreed` says what holds now, and `event` is from `change_event`."""
+    after = transition.after
+    summary = f"{after.label} (no more disagreement)"
+    if event is None:
+        lines = [*agreed, *_problem_lines(after.problems, prefix="As before: ")]
+        event = _make_event(transition, summary, lines, {"previous_status": after.status, "change": BETTER})
+    else:
+        event = event._replace(summary=event.summary if event.is_bad_news else summary, lines=(*agreed, *event.lines))
+    return event._replace(details={**event.details, AGREED: " ".join(agreed)})
+
+
+def is_news_of_problems(event: Event) -> bool:
+    """Whether it is bad news that accepted risks can cover. They cover neither a loss of knowledge, nor the outcome of a disagreement."""
+    return event.is_bad_news and event.details.get("change") != UNKNOWN and AGREED not in event.details
+
+
+def _make_event(transition: Transition, summary: str, lines: Sequence[str], details: Mapping[str, str]) -> Event:
+    causes = transition.causes if transition.earlier_owner == transition.owner else transition.causes[-1:]
+    kind, _ = transition.change or (BETTER, "")
     return Event(
         kind=ANSWER_CHANGED,
         name=transition.name,
@@ -99,11 +125,20 @@ def change_event(database: Database, transition: Transition) -> Event | None:
         summary=summary,
         lines=(*lines, f"Cause: {'; '.join(cause.words for cause in causes)}."),
         path=system_path(transition.system, transition.deployment),
-        details=details,
+        details={"status": transition.after.status, "cause": causes[-1].kind, "run": transition.run, **details},
         system=transition.system,
-        rank=ANSWER_CHANGE_KINDS.index(WORSE if before is None else kind),
+        rank=ANSWER_CHANGE_KINDS.index(WORSE if transition.before is None else kind),
         is_bad_news=transition.is_bad_news,
+        problems=transition.after.problems,
     )
+
+
+def _list_decisive(
+    before: summaries.AnswerSummary, after: summaries.AnswerSummary, disagreements: Sequence[Disagreement]
+) -> list[Disagreement]:
+    # Nodes may also differ in something that no rule reads, or that they never agreed on.
+    open_fields = {*summaries.list_lost_fields(before, after), *after.asked_fields}
+    return [disagreement for disagreement in disagreements if disagreement.field in open_fields]
 
 
 def _describe_change(
@@ -116,9 +151,7 @@ def _describe_change(
     """Return the summary and the lines for a system that was known before, and has kept its owner."""
     kind, why = change
     new_problems = summaries.list_new_problems(before, after)
-    # Nodes may also differ in something that no rule reads, or that they never agreed on.
-    open_fields = {*summaries.list_lost_fields(before, after), *after.asked_fields}
-    decisive = [disagreement for disagreement in disagreements if disagreement.field in open_fields]
+    decisive = _list_decisive(before, after, disagreements)
     disputes = _disagreement_lines([*decisive, *(other for other in disagreements if other not in decisive)])
 
     # In the first two cases the new status may be better, and must not read as good news.

@@ -40,17 +40,40 @@ class Disagreement(NamedTuple):
 
 def find_disagreements(database: Database, deployment: str, problem_fields: Collection[str]) -> list[Disagreement]:
     """Return what the sources of a deployment disagree on now; nothing for a row of a fleet, which has no deployment."""
-    query = """
-        SELECT r.known FROM deployments d JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number
-        WHERE d.tenant = 'local' AND d.id = ?"""
-    row = database.row(query, deployment) if deployment else None
-    if row is None:
+    whole = _load_facts(database, deployment)
+    if whole is None:
         return []
     stored = reports.of_deployment(database, deployment).values()
     newest_first = sorted(stored, key=lambda report: (report.collected_at, report.heard_at), reverse=True)
     reported = {report.node: evidence_from_json(report.known).reading.deployment for report in newest_first if report.known}
-    whole = evidence_from_json(row[0]).reading.deployment
     return [*_list_differences(whole, reported, problem_fields), *list_disagreements(whole, reported)]
+
+
+def describe_agreement(database: Database, deployment: str, fields: Collection[str]) -> list[str]:
+    """Return a line for each of some fields or lists that is known again, such as "Now agreed: fencing is enabled"."""
+    whole = _load_facts(database, deployment)
+    assert whole is not None
+    lines = []
+    for field in fields:
+        if field in whole.listings:
+            lines.append(f"Now agreed: the number of {label(field)} is {len(whole.listing(field).items)}.")
+        elif field in FIELDS:
+            listing = FIELDS[field].listing
+            facts = [item.fact(field) for item in whole.listing(listing).items] if listing else [whole.fact(field)]
+            values = sorted({_in_words(field, fact) for fact in facts if not isinstance(fact, Unknown)})
+            if field.endswith("_enabled") and len(values) == 1:
+                lines.append(f"Now agreed: {fact_label(field)} is {_STATES.get(values[0], values[0])}.")
+            elif values:
+                lines.append(f"Now agreed: {_join_names([f'“{value}”' for value in values])} for {fact_label(field)}.")
+    return lines
+
+
+def _load_facts(database: Database, deployment: str) -> Deployment | None:
+    query = """
+        SELECT r.known FROM deployments d JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number
+        WHERE d.tenant = 'local' AND d.id = ?"""
+    row = database.row(query, deployment) if deployment else None
+    return evidence_from_json(row["known"]).reading.deployment if row else None
 
 
 def _list_differences(whole: Deployment, reported: _Reported, fields: Collection[str]) -> Iterator[Disagreement]:

@@ -16,6 +16,7 @@ from urllib.parse import quote
 
 from supportable.serve import clock
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.summaries import StoredProblem
 
 ANSWER_CHANGED, SUPPORT_ENDING, NODE_SILENT = "answer.changed", "support.ending", "node.silent"
 CASE_ASSIGNED, CASE_LATE, TOKEN_EXPIRING = "case.assigned", "case.late", "token.expiring"
@@ -58,13 +59,15 @@ class Event(NamedTuple):
     rank: int = 0
     """Lower is more urgent."""
     person: str = ""
-    """Who the case is assigned to."""
+    """Who the case is assigned to, or whose token it is."""
     already_notified: str = ""
     """An earlier owner. Recipients who cover that owner had this event before."""
     only_for_limited: bool = False
     """Whether this is one owner's part of an event, which recipients of all owners get whole."""
     is_bad_news: bool = False
     """Whether the answer became worse. A recipient may skip that if all problems of the system are accepted risks."""
+    problems: tuple[StoredProblem, ...] = ()
+    """The present problems that `lines` may name, so that the acceptance of a risk can be put beside each."""
 
 
 class StoredEvent(NamedTuple):
@@ -106,7 +109,12 @@ def at_stage(database: Database, stage: str) -> list[StoredEvent]:
         LEFT JOIN systems s ON s.tenant = e.tenant AND s.id = e.system
         LEFT JOIN case_systems c ON c.tenant = e.tenant AND c.case_id = e.case_id
         WHERE e.tenant = 'local' AND e.stage = ? ORDER BY e.id"""
-    return [StoredEvent(at, Event(*json.loads(text)), owner) for at, text, owner in database.rows(query, stage)]
+    return [StoredEvent(at, _event_from_json(text), owner) for at, text, owner in database.rows(query, stage)]
+
+
+def _event_from_json(text: str) -> Event:
+    event = Event(*json.loads(text))
+    return event._replace(problems=tuple(StoredProblem(*fields) for fields in event.problems))
 
 
 def advance(database: Database, stage: str, to: str | None) -> None:

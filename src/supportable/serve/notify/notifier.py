@@ -91,7 +91,7 @@ class Notifier:
             task = "checking nodes, tokens, exports and accepted risks"
             with self._logging_errors(task), open_database(self._folder.database) as database:
                 scans.scan_nodes(database, timedelta(hours=notifications.silent_after_hours))
-                scans.scan_tokens(database)
+                scans.scan_tokens(database, self._settings)
                 scan_exports(database, current_cutoffs(self._settings))
                 scan_acceptances(database)
                 outbox.remove_old(database)

@@ -2,7 +2,7 @@
 
 An event is a piece of news, such as a changed answer. A *recipient* is an entry of the configuration, and its *target* a mail address or
 webhook. The events that one target gets are its *share*. They become one message for each kind of event, or a part of the weekly digest.
-Events about a support case also go to the person that it is assigned to.
+Events about a support case or a token also go to the person who has it.
 
 A recipient can be limited to the systems of some owners (teams or customers). It then gets an event only if the system was theirs when it
 happened, and still is when the message is written. Counts and links are made from those events alone.
@@ -15,14 +15,16 @@ from typing import NamedTuple
 from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.access.people import by_name
-from supportable.serve.access.visibility import sees_case
+from supportable.serve.access.roles import Requester
+from supportable.serve.access.visibility import sees_case, sees_owner
 from supportable.serve.config import Settings
 from supportable.serve.notify import content, digest, events, outbox, settling
-from supportable.serve.notify.events import FOR_DIGEST, HELD, READY, StoredEvent
+from supportable.serve.notify.answer_changes import is_news_of_problems
+from supportable.serve.notify.events import FOR_DIGEST, HELD, READY, Event, StoredEvent
 from supportable.serve.notify.outbox import Audience, Message, Undelivered
 from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
-from supportable.serve.storage.acceptances import accepted_until
-from supportable.serve.storage.answers import owner_label
+from supportable.serve.storage.acceptances import AcceptedRisks, accepted_until
+from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.database import Database
 
 DIGEST_HOUR = 7
@@ -106,15 +108,29 @@ def _write_digests(database: Database, settings: Settings, weekly: Sequence[Reci
 
 
 def _load_events(database: Database, stage: str) -> list[StoredEvent]:
-    """Return the events at a stage. Bad news gets a further line if all problems of its system are accepted risks by now."""
+    """Return the events at a stage, with the risks that are accepted by now."""
     waiting = events.at_stage(database, stage)
-    accepted = accepted_until(database, [stored.event.system for stored in waiting if stored.event.is_bad_news])
+    wholly_accepted = accepted_until(database, [stored.event.system for stored in waiting if is_news_of_problems(stored.event)])
+    risks = AcceptedRisks(database, clock.today())
     for number, stored in enumerate(waiting):
-        event = stored.event
-        if event.is_bad_news and (until := accepted.get(event.system)):
-            lines = (*event.lines, f"Accepted as a risk until {day_in_words(until)}.")
-            waiting[number] = stored._replace(event=event._replace(lines=lines, details={**event.details, _ACCEPTED_UNTIL: until}))
+        event = stored.event._replace(lines=_with_acceptances(stored.event, risks))
+        if is_news_of_problems(event) and (until := wholly_accepted.get(event.system)):
+            event = event._replace(details={**event.details, _ACCEPTED_UNTIL: until})
+        waiting[number] = stored._replace(event=event)
     return waiting
+
+
+def _with_acceptances(event: Event, risks: AcceptedRisks) -> tuple[str, ...]:
+    """Return the lines of an event, with a further one below each that names an accepted problem."""
+    accepted = risks.find(event.system, event.owner, event.problems)
+    lines = []
+    for line in event.lines:
+        lines.append(line)
+        # With a purchase that would remove it, the sentence of a problem goes on.
+        days = [acceptance.until for text, acceptance in accepted.items() if text.rstrip(".") in line]
+        if days:
+            lines.append(f"This problem is accepted as a risk until {day_in_words(min(days))}.")
+    return tuple(lines)
 
 
 def _digest_date(notifications: NotificationSettings) -> str:
@@ -176,7 +192,7 @@ def _list_shares(recipients: Iterable[Recipient], waiting: Sequence[StoredEvent]
 
 
 def _personal_shares(database: Database, settings: Settings, ready: Sequence[StoredEvent], listed: Sequence[_Share]) -> Iterator[_Share]:
-    """Yield the events about each person's own cases, except those that their address gets as a listed recipient."""
+    """Yield the events about each person's own cases and tokens, except those that their address gets as a listed recipient."""
     by_person: dict[str, list[StoredEvent]] = {}
     for stored in ready:
         if stored.event.person:
@@ -191,8 +207,17 @@ def _personal_shares(database: Database, settings: Settings, ready: Sequence[Sto
         same_address = [share for share in listed if share.target.lower() == person.email.lower()]
         already_shared = {id(stored) for share in same_address for stored in share.stored_events}
         remaining = [stored for stored in personal if id(stored) not in already_shared]
-        visible = [stored for stored in remaining if sees_case(database, who, stored.event.case)]
+        visible = [stored for stored in remaining if _may_see(database, who, stored)]
         yield _Share(MAIL, person.email, Audience(person=person.name), visible)
+
+
+def _may_see(database: Database, who: Requester, stored: StoredEvent) -> bool:
+    """Whether a person may hear of their case or token. They may have lost the role for its system."""
+    event = stored.event
+    if event.case:
+        return sees_case(database, who, event.case)
+    is_of_nobody = event.owner == NO_OWNER and not event.system
+    return is_of_nobody or all(sees_owner(who, owner) for owner in _owners(stored))
 
 
 def recipient_of(database: Database, settings: Settings, message: Message) -> Recipient:

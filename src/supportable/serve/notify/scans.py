@@ -14,11 +14,13 @@ from supportable.case.output import brief
 from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.formatting.words import day_in_words
 from supportable.serve import clock
+from supportable.serve.access import people
+from supportable.serve.config import Settings
 from supportable.serve.notify import events
 from supportable.serve.notify.events import CASE_ASSIGNED, CASE_LATE, NODE_MISSING, NODE_SILENT, TOKEN_EXPIRING, Event
+from supportable.serve.storage import keys
 from supportable.serve.storage.answers import owner_label, system_id
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.keys import TOKEN
 from supportable.serve.storage.names import missing_members
 from supportable.serve.storage.sources import AnswerSource
 
@@ -113,31 +115,38 @@ def _missing_nodes(database: Database, silent_after: timedelta) -> dict[tuple[st
     }
 
 
-def scan_tokens(database: Database) -> None:
+def scan_tokens(database: Database, settings: Settings) -> None:
     """Record the tokens that are about to expire, or that expired while the server was stopped. Any kind may be used unattended."""
     database.begin()
-    query = """
-        SELECT k.digest, k.name, k.may, k.ends_at, k.deployment, coalesce(d.name, k.new_deployment), coalesce(d.owner, k.owner) FROM keys k
-        LEFT JOIN deployments d ON d.tenant = k.tenant AND d.id = k.deployment
-        WHERE k.tenant = 'local' AND k.kind = ? AND k.ends_at < ? ORDER BY k.ends_at"""
     expiring: dict[tuple[str, ...], Event] = {}
-    for digest, token, may, ends_at, deployment, name, owner in database.rows(query, TOKEN, clock.now(TOKEN_NOTICE)):
-        purpose, remedy = _TOKEN_WORDS.get(may, ("the API", _REPLACE_IT))
-        verb = "expires" if ends_at > clock.now() else "expired"
-        path, system = "/access", ""
-        if deployment:
-            path, system = events.system_path("", deployment), system_id(AnswerSource(deployment=deployment), "")
-        expiring[(digest,)] = Event(
-            kind=TOKEN_EXPIRING,
-            name=name or token,
-            owner=owner_label(owner),
-            summary=f"a token for {purpose} {verb} on {date_in_words(ends_at)}",
-            lines=(f"Token: {token}", remedy),
-            path=path,
-            details={"token": token, "expires": ends_at},
-            system=system,
-        )
+    for token in keys.list_expiring(database, before=clock.now(TOKEN_NOTICE)):
+        expiring[(token.digest,)] = _token_event(token, people.by_account(database, token.account), settings)
     announce_once(database, TOKEN_EXPIRING, expiring)
+
+
+def _token_event(token: keys.ExpiringToken, holder: people.Person | None, settings: Settings) -> Event:
+    """`holder` is `None` for a token of the operator or of a system."""
+    purpose, remedy = _TOKEN_WORDS.get(token.may, ("the API", _REPLACE_IT))
+    verb = "expires" if token.ends_at > clock.now() else "expired"
+    path, system = "/access", ""
+    if token.deployment:
+        path, system = events.system_path("", token.deployment), system_id(AnswerSource(deployment=token.deployment), "")
+    owner = token.owner
+    holders_owners = holder.who(settings).owners if holder else None
+    if holders_owners and len(holders_owners) == 1 and not (owner or token.deployment_name):
+        # The token reaches only this owner's systems, so it is that team's news.
+        (owner,) = holders_owners
+    return Event(
+        kind=TOKEN_EXPIRING,
+        name=token.deployment_name or token.name,
+        owner=owner_label(owner),
+        summary=f"a token for {purpose} {verb} on {date_in_words(token.ends_at)}",
+        lines=(f"Token: {token.name}, of {holder.name}" if holder else f"Token: {token.name}", remedy),
+        path=path,
+        details={"token": token.name, "expires": token.ends_at},
+        system=system,
+        person=holder.name if holder else "",
+    )
 
 
 def scan_cases(database: Database, store: CaseStore) -> None:

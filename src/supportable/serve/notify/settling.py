@@ -16,7 +16,8 @@ from typing import Literal, NamedTuple
 from supportable.answer.status import OPEN
 from supportable.serve import clock
 from supportable.serve.notify import events
-from supportable.serve.notify.answer_changes import BETTER, Transition, change_event, moved_date_events
+from supportable.serve.notify.agreements import awaits_outcome, take_news
+from supportable.serve.notify.answer_changes import BETTER, Transition, moved_date_events
 from supportable.serve.notify.causes import POLICY, ChangeCause
 from supportable.serve.notify.events import Event
 from supportable.serve.storage.database import Database
@@ -73,8 +74,8 @@ def announce(database: Database, source: AnswerSource, transitions: Sequence[Tra
         more_steps_may_follow = cause.more_may_follow or is_new_deployment
         must_wait = more_steps_may_follow or system in joined or system in unsettled
         if not must_wait:
-            new_events.append(change_event(database, transition))
-        elif transition.change is not None or cause.kind == POLICY:
+            new_events.append(take_news(database, transition))
+        elif transition.change is not None or cause.kind == POLICY or awaits_outcome(database, transition):
             _let_settle(database, transition, _load_unsettled(database, system))
     events.record(database, filter(None, new_events), stage)
 
@@ -110,7 +111,7 @@ def _let_settle(database: Database, step: Transition, waiting: _WaitingNews | No
         if keeps_its_time:
             since = waiting.since
     database.write("DELETE FROM unsettled WHERE tenant = 'local' AND system = ?", step.system)
-    if overall.change is not None:
+    if overall.change is not None or awaits_outcome(database, step):
         summary = summary_to_json(overall.before) if overall.before else ""
         row = (step.system, since, summary, overall.earlier_owner, json.dumps(overall.causes), step.run)
         database.write("INSERT INTO unsettled VALUES ('local', ?, ?, ?, ?, ?, ?)", *row)
@@ -133,7 +134,7 @@ def release(database: Database, settling_time: timedelta) -> None:
             before = with_node_names(of_part, current)
         transition = Transition(system, name, deployment, before, current, waiting.owner, owner, waiting.causes, run, clock.today())
         if joined_into is None and not _completes_arrival(database, transition):
-            new_events.append(change_event(database, transition))
+            new_events.append(take_news(database, transition))
     database.write_each("DELETE FROM unsettled WHERE tenant = 'local' AND system = ?", ((row[0],) for row in settled))
     events.record(database, filter(None, new_events))
 

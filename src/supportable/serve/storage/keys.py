@@ -150,6 +150,29 @@ def tokens_of_deployment(database: Database, deployment: str) -> list[AccessKey]
     return _find_unexpired(database, TOKEN, "tenant = 'local' AND deployment = ?", deployment)
 
 
+class ExpiringToken(NamedTuple):
+    """A token with the id and name of its `deployment`, and its `owner`, if it has these. `account` is empty for the operator's."""
+
+    digest: str
+    name: str
+    may: str
+    ends_at: str
+    account: str
+    deployment: str
+    deployment_name: str
+    owner: str
+
+
+def list_expiring(database: Database, *, before: str) -> list[ExpiringToken]:
+    """Return the tokens that end before a time, also those that have ended; the earliest first."""
+    query = """
+        SELECT k.digest, k.name, k.may, k.ends_at, k.account, k.deployment,
+            coalesce(d.name, k.new_deployment) AS deployment_name, coalesce(d.owner, k.owner) AS owner
+        FROM keys k LEFT JOIN deployments d ON d.tenant = k.tenant AND d.id = k.deployment
+        WHERE k.tenant = 'local' AND k.kind = ? AND k.ends_at < ? ORDER BY k.ends_at"""
+    return [ExpiringToken._make(row[column] for column in ExpiringToken._fields) for row in database.rows(query, TOKEN, before)]
+
+
 def hand_to_system(database: Database, token: AccessKey) -> None:
     """Make a token that reports to a deployment independent of the person who made it."""
     database.write("UPDATE keys SET account = ? WHERE digest BETWEEN ? AND ?", _SYSTEM_OWNED_ACCOUNT, *_digest_range(token.id))

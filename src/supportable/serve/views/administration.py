@@ -11,7 +11,7 @@ from supportable.serve.api.audit import FILTER
 from supportable.serve.notify import outbox
 from supportable.serve.refusals import not_found
 from supportable.serve.storage import keys
-from supportable.serve.use_cases import deployments
+from supportable.serve.use_cases import cases, deployments
 from supportable.serve.views.frame import NOTICE_RECEIPT, ROWS_PER_PAGE, go_to, go_to_with_notice, notices_for, show
 from supportable.serve.web.calls import Call, Route, address
 from supportable.serve.web.inputs import Input, label_choices
@@ -30,7 +30,7 @@ def _named_person(call: Call) -> people.Person:
 
 
 def _revoke_page(call: Call) -> Response:
-    """Say what will stop with a person's tokens, and ask whether their nodes shall go on reporting."""
+    """Say what will stop with a person's tokens and which cases they leave, and ask whether their nodes shall go on reporting."""
     person = _named_person(call)
     everybodys = keys.tokens_of(call.database)
     persons_tokens = [token for token in everybodys if token.account == person.account]
@@ -41,6 +41,7 @@ def _revoke_page(call: Call) -> Response:
         reporting=[token for token in persons_tokens if token.scope.deployment],
         others=[token for token in persons_tokens if not token.scope.deployment],
         handed_over=[token for token in everybodys if token.belongs_to_system and token.person == person.name],
+        open_cases=cases.list_visible(call, owner=person.name, is_open=True),
         names=deployments.visible_names(call),
         may=tokens.DESCRIPTIONS,
     )
