@@ -55,10 +55,12 @@ class Judgement(NamedTuple):
         if self.deployment.facts or self.has_mentions or any(listing.items or listing.sources for listing in listings):
             return False
         # Imported lazily for fast startup: most input has facts.
-        from supportable.products.catalogue import find_listed_product
+        from supportable.products.catalogue import find_listed_product, find_listed_release
 
         names = [phrase.typed for phrase in self.deployment.parsed_phrases if phrase.field in (WORKLOAD_PRODUCT, OS_RELEASE)]
-        return not self.deployment.programs and not any(map(find_listed_product, names))
+        return not self.deployment.programs and not any(
+            find_listed_product(name) or find_listed_release(name, is_software=True) for name in names
+        )
 
     def __repr__(self) -> str:
         status = self.answer.status if self.answer else "no answer"

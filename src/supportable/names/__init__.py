@@ -70,9 +70,9 @@ def issuer_name(issuer: str) -> str:
     """
     if issuer in name_table()["issuer"]:
         return names_of("issuer", issuer).short
-    from supportable.program_dates.loading import map_vendor_names
+    from supportable.program_dates.loading import find_vendor_name
 
-    return map_vendor_names().get(issuer) or " ".join(word[:1].upper() + word[1:] for word in issuer.split("-"))
+    return find_vendor_name(issuer) or " ".join(word[:1].upper() + word[1:] for word in issuer.split("-"))
 
 
 def issuer_called(text: str) -> str:

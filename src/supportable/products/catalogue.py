@@ -4,7 +4,7 @@
 [('PostgreSQL', '12'), ('Apache Tomcat', '8.5')]
 
 The functions with `listed` in their names ask only the table of programs. It also lists the databases that distributions ship,
-although a pack has their vendors' dates.
+although a pack has their vendors' dates. Generated names, such as WordPress, count only with `is_software`, and for `is_appliance`.
 """
 
 from __future__ import annotations
@@ -20,7 +20,7 @@ from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import HYPERVISOR, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import family_of
 from supportable.facts.instances import is_users_release
-from supportable.facts.programs import Program
+from supportable.facts.programs import Presence, Program
 from supportable.facts.system_roles import match_role
 from supportable.names import name_of
 from supportable.names.host_versions import RELEASE_FIELDS
@@ -107,12 +107,17 @@ def find_release(name: str, *, is_software: bool = False) -> Release | None:
 
 def find_listed_release(name: str, version: str = "", *, is_software: bool = False) -> Release | None:
     """Return the release in a name as people write it, as Windows lists it, or as a package. `version` is a column of its own."""
-    return make_listed_release(load_table().match(name, version, is_software=is_software))
+    match = load_table().match(name, version, is_software=is_software)
+    if match is None and is_software:
+        match = _match_generated(name, version)
+    return make_listed_release(match)
 
 
 def find_listed_program(program: Program) -> Release | None:
     """Return the release of a system's program. It is known to be software, so its name may be an ordinary word."""
-    return find_listed_release(program.name, program.version, is_software=True)
+    release = find_listed_release(program.name, program.version, is_software=True)
+    is_only_named = release is not None and release.entry is not None and release.entry.product.is_only_named
+    return None if is_only_named and program.presence is Presence.INSTALLED else release
 
 
 def find_listed_package(name: str, version: str) -> Release | None:
@@ -152,12 +157,12 @@ def find_role(name: str) -> Product | None:
 
 def get_listed_product(product_id: str) -> Product:
     """Return the product with an id; raise `KeyError` if there is none."""
-    return _make_listed_product(load_table().products[product_id])
+    return _make_listed_product(load_table_of(product_id).products[product_id])
 
 
 def is_appliance(name: str) -> bool:
     """Return whether a name is that of an appliance's release."""
-    release = find_listed_release(name)
+    release = find_listed_release(name) or make_listed_release(_match_generated(name))
     return release is not None and Kind.APPLIANCE in release.product.kinds
 
 
@@ -193,6 +198,19 @@ def load_table() -> ProgramTable:
     from supportable.program_dates.own_dates import table_in_use
 
     return table_in_use()
+
+
+def load_table_of(product_id: str, *, is_generated: bool = False) -> ProgramTable:
+    """Return the table that has a product. A user's product may have the id of a generated one, which `is_generated` chooses."""
+    from supportable.program_dates.generated import generated_table
+
+    return generated_table() if is_generated or product_id not in load_table().products else load_table()
+
+
+def _match_generated(name: str, version: str = "") -> ProgramMatch | None:
+    from supportable.program_dates.generated import find_generated
+
+    return find_generated(name, version) if any(map(str.isdigit, name + version)) else None
 
 
 def make_listed_release(match: ProgramMatch | None) -> Release | None:

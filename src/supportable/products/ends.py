@@ -21,7 +21,7 @@ from typing import NamedTuple, Self
 from supportable.facts.dates import NO_DATE, add_days
 from supportable.facts.deployment import Values
 from supportable.facts.field_names import DISTRIBUTION_PACKAGES, OS_RELEASE
-from supportable.products.catalogue import Product, Release, load_table
+from supportable.products.catalogue import Product, Release, load_table, load_table_of
 from supportable.products.standings import EndOfSupport, ProgramSupport, Standing
 from supportable.products.vendor_ends import find_vendors_support, judge_cycles
 from supportable.program_dates.cycles import find_cycles
@@ -63,7 +63,11 @@ class Machine(NamedTuple):
 def find_support(release: Release, machine: Machine, day: str, *, is_installed: bool = False) -> ProgramSupport:
     """Return the standing of a release on a machine. `is_installed` says that it is only known from a list of installed software."""
     match = _get_entry(release)._replace(origin=machine.find_origin(release.origin))
-    return judge_match(load_table(), match, machine.system, day, is_installed=is_installed)
+    is_windows = machine.system is not None and machine.system.startswith("windows")
+    if is_installed and match.product.is_generated and not is_windows:
+        # Elsewhere it is nearly always the distribution's package, whatever the list calls it.
+        return ProgramSupport(Standing.UNDATED, match.name)
+    return judge_match(_load_its_table(release), match, machine.system, day, is_installed=is_installed)
 
 
 def find_package_support(release: Release, machine: Machine, day: str) -> ProgramSupport | None:
@@ -73,7 +77,7 @@ def find_package_support(release: Release, machine: Machine, day: str) -> Progra
 
 def list_cycles(product: Product, day: str, *, within: Release | None = None) -> list[ProgramSupport]:
     """Return the vendors' standing of each cycle of a product and its builds, the newest first, or only of those `within` a release."""
-    table, supports = load_table(), []
+    table, supports = _load_its_table(within) if within else load_table_of(product.id), []
     for build in filter(table.life_cycles.__contains__, (product.id, *table.products[product.id].builds)):
         dates = table.life_cycles[build]
         matches = {cycle: ProgramMatch(table.products[build], cycle.name) for cycle in dates.cycles}
@@ -104,7 +108,7 @@ def find_newest_in_place(release: Release, beside: Iterable[Release]) -> Release
 
 def describe_source(product_id: str, system: str | None) -> EndOfSupport:
     """Return who dates a product, or a distribution's package of it, as an end without a day."""
-    table = load_table()
+    table = load_table_of(product_id)
     dates = table.distributions[system] if system else table.life_cycles[product_id]
     maintainer = table.distributions[system].maintainer if system else table.products[product_id].vendor
     return EndOfSupport(NoDay.NOT_ANNOUNCED, maintainer, dates.source, dates.as_of, product_id, system=system)
@@ -112,12 +116,13 @@ def describe_source(product_id: str, system: str | None) -> EndOfSupport:
 
 def is_renewed(product: Product) -> bool:
     """Return whether `policy update --dates` has installed the dates of a product, or of one of its builds."""
-    return not list_renewed_programs().keys().isdisjoint((product.id, *load_table().products[product.id].builds))
+    listed = load_table_of(product.id).products[product.id]
+    return not list_renewed_programs(is_generated=listed.is_generated).keys().isdisjoint((product.id, *listed.builds))
 
 
 def list_turning_days(release: Release, machines: Iterable[Machine]) -> set[str]:
     """Return the days after which the standing of a release may change."""
-    table, match = load_table(), _get_entry(release)
+    table, match = _load_its_table(release), _get_entry(release)
     product = match.product
     cycles = table.list_cycles(product)
     for system in table.distributions.keys() & {machine.system for machine in machines if machine.system}:
@@ -131,8 +136,10 @@ def list_turning_days(release: Release, machines: Iterable[Machine]) -> set[str]
 
 def list_all_turning_days() -> set[str]:
     """Return the days after which the standing of any release may change."""
+    from supportable.program_dates.generated import generated_table
+
     table = load_table()
-    cycles = [cycle for life_cycle in table.life_cycles.values() for cycle in life_cycle.cycles]
+    cycles = [cycle for dates in (*table.life_cycles.values(), *generated_table().life_cycles.values()) for cycle in dates.cycles]
     for distribution in table.distributions.values():
         cycles += [cycle for shipped in distribution.ships.values() for cycle in shipped]
     return _list_days(cycles)
@@ -141,12 +148,16 @@ def list_all_turning_days() -> set[str]:
 def _list_days(cycles: Iterable[Cycle]) -> set[str]:
     days: set[End | None] = set()
     for cycle in cycles:
-        days.update((cycle.end, cycle.extended))
+        days.update((cycle.end, cycle.extended, cycle.active_end))
         if cycle.late_build:
             days.add(add_days(cycle.late_build, FRESH_DAYS - 1))
         if cycle.doubted_from:
             days.add(add_days(cycle.doubted_from, -1))
     return {day for day in days if isinstance(day, str)}
+
+
+def _load_its_table(release: Release) -> ProgramTable:
+    return load_table_of(release.product.id, is_generated=_get_entry(release).product.is_generated)
 
 
 def _get_entry(release: Release) -> ProgramMatch:

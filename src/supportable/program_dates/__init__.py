@@ -10,6 +10,7 @@ Other packages ask `products/`.
 | `table` | finds the product for a whole name, in dictionaries |
 | `cycles` | finds the cycles that a version belongs to |
 | `labels` | finds the releases that are not only numbers, and code names |
+| `generated` | the table of the other products of endoflife.date, which loads only when needed |
 | `own_dates` | lays the dates in a user's packs over ours |
 | `own_lists` | tells what a user's packs list, without the table |
 | `installed` | reads the dates that `policy update --dates` has installed |

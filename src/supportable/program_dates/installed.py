@@ -8,29 +8,29 @@ from functools import cache
 from supportable.facts import vocabulary
 from supportable.facts.dates import add_days
 from supportable.files.cache import cached, fingerprint
+from supportable.program_dates.loading import load_generated_programs, load_shipped_programs
 from supportable.program_dates.records import FRESH_DAYS, Cycle, ProductCycles
-from supportable.program_dates.table import shipped_table
 
 
 @cache
-def list_renewed_programs() -> dict[str, ProductCycles]:
-    """Return the life cycles that were installed when this process started."""
+def list_renewed_programs(*, is_generated: bool = False) -> dict[str, ProductCycles]:
+    """Return the life cycles that were installed when this process started: those of the hand-written products, or of the generated."""
     tables = vocabulary.tables_of_all_revisions(vocabulary.INSTALLED_PROGRAM_DATES)
-    return read_renewed_programs(tables[0][0] if tables else None)
+    return read_renewed_programs(tables[0][0] if tables else None, is_generated=is_generated)
 
 
-def read_renewed_programs(text: str | None) -> dict[str, ProductCycles]:
+def read_renewed_programs(text: str | None, *, is_generated: bool = False) -> dict[str, ProductCycles]:
     """Return the life cycles in an installed `cycles.yaml`, by product, that take the place of the shipped ones."""
     if text is None:
         return {}
-    return cached("renewed-programs", ("program_dates",), fingerprint(text), lambda: _renew_shipped(text))
+    name, load = ("renewed-generated", load_generated_programs) if is_generated else ("renewed-programs", load_shipped_programs)
+    return cached(name, ("program_dates",), fingerprint(text), lambda: _renew_shipped(text, load().life_cycles))
 
 
-def _renew_shipped(text: str) -> dict[str, ProductCycles]:
+def _renew_shipped(text: str, shipped: dict[str, ProductCycles]) -> dict[str, ProductCycles]:
     # Imported lazily for fast startup: it needs YAML.
     from supportable.program_dates.renewing import read_life_cycles, renew
 
-    shipped = shipped_table().life_cycles
     renewed = {}
     for product, life_cycle in read_life_cycles(text).items():
         if product in shipped and life_cycle.as_of >= shipped[product].as_of:

@@ -1,6 +1,6 @@
-"""Reads the three files in `data/`. The result is cached, and prebuilt, so that a run parses no YAML."""
+"""Reads the files in `data/`. The results are cached, and prebuilt, so that a run parses no YAML."""
 
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -20,30 +20,42 @@ class ShippedPrograms(NamedTuple):
 
 @cache
 def load_shipped_programs() -> ShippedPrograms:
-    """Return the shipped names and dates."""
-    return cached("program-dates", ("program_dates",), None, _read_files)
+    """Return the hand-written names, and their dates."""
+    return cached("program-dates", ("program_dates",), None, partial(_read_files, is_generated=False))
 
 
 @cache
-def map_vendor_names() -> dict[str, str]:
-    """Return the names of the vendors and of the distributions' maintainers, by their identifiers."""
-    shipped = load_shipped_programs()
+def load_generated_programs() -> ShippedPrograms:
+    """Return the generated names, and their dates."""
+    return cached("generated-programs", ("program_dates",), None, partial(_read_files, is_generated=True))
+
+
+def find_vendor_name(vendor_id: str) -> str | None:
+    """Return the name of a vendor, or of a distribution's maintainer."""
+    return _map_vendor_names(is_generated=False).get(vendor_id) or _map_vendor_names(is_generated=True).get(vendor_id)
+
+
+@cache
+def _map_vendor_names(*, is_generated: bool) -> dict[str, str]:
+    shipped = load_generated_programs() if is_generated else load_shipped_programs()
     names = [product.vendor for product in shipped.products] + [entry.maintainer for entry in shipped.distributions.values()]
     return {make_vendor_id(name): name for name in names}
 
 
-def _read_files() -> ShippedPrograms:
+def _read_files(*, is_generated: bool) -> ShippedPrograms:
     # Imported lazily for fast startup: only a run without a cached result needs YAML.
     import yaml
 
     from supportable.program_dates.renewing import LOADER, read_life_cycles
 
-    products = yaml.load((DATA / "products.yaml").read_bytes(), LOADER)  # noqa: S506 - it makes only text, lists and mappings
+    file = DATA / ("generated-products.yaml" if is_generated else "products.yaml")
+    entries = yaml.load(file.read_bytes(), LOADER)  # noqa: S506 - it makes only text, lists and mappings
+    products = [_read_product(product, entry)._replace(is_generated=is_generated) for product, entry in entries.items()]
     distributions: dict[str, Distribution] = {}
     for entry in yaml.load((DATA / "distributions.yaml").read_bytes(), LOADER):  # noqa: S506 - likewise
         distributions |= _read_distributions(entry)
     life_cycles = read_life_cycles((DATA / "cycles.yaml").read_text(encoding="utf-8"))
-    return ShippedPrograms([_read_product(product, entry) for product, entry in products.items()], life_cycles, distributions)
+    return ShippedPrograms(products, {product: dates for product, dates in life_cycles.items() if product in entries}, distributions)
 
 
 def _read_product(product: str, entry: dict[str, Any]) -> ProgramProduct:

@@ -7,6 +7,7 @@ from collections.abc import Sequence
 
 from supportable.facts import vocabulary
 from supportable.facts.catalogue import per_catalogue
+from supportable.program_dates.generated import generated_table, has_generated_name
 from supportable.program_dates.installed import list_renewed_programs
 from supportable.program_dates.records import Cycle, OwnDates, ProductCycles, ProgramProduct, begins_with, is_catch_all
 from supportable.program_dates.table import ProgramTable, shipped_table
@@ -21,10 +22,26 @@ def table_in_use() -> ProgramTable:
 
 def _with_own_dates(table: ProgramTable) -> ProgramTable:
     """Return a table with the dates of the packs in use. A user's table outranks a file of endoflife.date, and a later pack an earlier."""
-    entries: list[OwnDates] = [entry for entry in vocabulary.table("programs") if entry.cycles]
+    entries: list[OwnDates] = [_with_generated_names(entry) for entry in vocabulary.table("programs") if entry.cycles]
     from_files = [entry for entry in entries if not entry.cycles[0].is_from_table]
     from_tables = [entry for entry in entries if entry.cycles[0].is_from_table]
     return _add_own_dates(_add_own_dates(table, from_files), from_tables)
+
+
+def _with_generated_names(entry: OwnDates) -> OwnDates:
+    """Return an entry that is found wherever the generated product of its title is, so that a row for `IBM i` also dates `OS/400`."""
+    own = entry.product
+    generated = generated_table().find_product(own.title) if has_generated_name(own.title) else None
+    if generated is None:
+        return entry
+    product = own._replace(
+        names=(*own.names, generated.title, *generated.names),
+        ordinary_names=(*own.ordinary_names, *generated.ordinary_names),
+        vendor_words=(*own.vendor_words, *generated.vendor_words),
+        editions=generated.editions,
+        is_appliance=own.is_appliance or generated.is_appliance,
+    )
+    return entry._replace(product=product)
 
 
 def _add_own_dates(table: ProgramTable, entries: Sequence[OwnDates]) -> ProgramTable:

@@ -57,6 +57,8 @@ class Cycle(NamedTuple):
     """The first day on which it may have ended, although no end is announced (`cadence.py`)."""
     late_build: str | None = None
     """The day of its last build, if it is the product's newest release and that build came after its listed end."""
+    active_end: End = NoDay.NOT_ANNOUNCED
+    """The end of active support, if no later end is announced."""
 
     @property
     def is_open(self) -> bool:
@@ -113,6 +115,14 @@ class ProgramProduct(NamedTuple):
     included_in: tuple[tuple[str, str], ...] = ()
     is_own: bool = False
     """Whether only a user's pack has it. Less is known of it, so only its listed releases match, and an ordinary word needs the vendor."""
+    is_generated: bool = False
+    """Whether its names are generated (`generated.py`). The same limits apply."""
+    is_only_named: bool = False
+
+    @property
+    def is_little_known(self) -> bool:
+        """Whether its names come from a user or from the generator."""
+        return self.is_own or self.is_generated
 
     def read_numbers(self, version: str) -> Numbers:
         """Return the numbers of one of its versions. Java's 1.8.0 is 8.0."""
@@ -187,6 +197,11 @@ def order_end(end: End) -> str:
 def read_end(text: str) -> End:
     """Return the end for a day or a word in one of our files."""
     return text if text[:1].isdigit() else NoDay(text)
+
+
+def write_end(end: End) -> str:
+    """Return the day or the word for an end."""
+    return end if isinstance(end, str) else end.value
 
 
 def numbers_of(version: str) -> Numbers:

@@ -13,18 +13,18 @@ import yaml
 
 from supportable.facts.dates import is_date
 from supportable.program_dates.cadence import SourceRow, add_doubts
-from supportable.program_dates.records import Cycle, End, NoDay, ProductCycles, ProgramProduct, is_catch_all, read_end
+from supportable.program_dates.records import Cycle, End, NoDay, ProductCycles, ProgramProduct, is_catch_all, read_end, write_end
 
 LOADER = getattr(yaml, "CBaseLoader", yaml.BaseLoader)
 """It makes only text, lists and mappings, so 8.10 stays apart from 8.1."""
 
 _HEAD = """\
-# The release cycles of the programs in products.yaml. This file is generated; `supportable policy update --dates` renews the dates.
+# The release cycles of the programs in products.yaml and generated-products.yaml, from endoflife.date. `make dates` writes this file.
 # Each cycle has its last day, or `open` or `ended` where the source gives none; then any last day of paid support, and `lts`.
-# `doubted-from` and `late-build` are explained in cadence.py and records.py.
+# `doubted-from`, `late-build` and `active-end` are explained in cadence.py and records.py.
 """
 _CYCLE_NAME = re.compile(r"([0-9]{1,9}(?:\.[0-9]{1,9})*)(?:-sp[0-9])?")
-_LONG_TERM, _DOUBTED_FROM, _LATE_BUILD = "lts", "doubted-from", "late-build"
+_LONG_TERM, _DOUBTED_FROM, _LATE_BUILD, _ACTIVE_END = "lts", "doubted-from", "late-build", "active-end"
 
 
 def read_cycles(product: ProgramProduct, releases: Iterable[SourceRow], as_of: str) -> tuple[Cycle, ...]:
@@ -38,8 +38,13 @@ def read_cycles(product: ProgramProduct, releases: Iterable[SourceRow], as_of: s
         extended = _read_cell(release.get("eoes"))
         if isinstance(extended, str) and extended > cycle.last_day:
             cycle = cycle._replace(extended=extended)
-        rows[cycle] = release
+        rows[with_active_end(cycle, release.get("eoas"))] = release
     return add_doubts({cycle: row for cycle, row in rows.items() if not is_catch_all(cycle, rows)}, as_of)
+
+
+def with_active_end(cycle: Cycle, cell: object) -> Cycle:
+    """Return a cycle with the end of its active support, which the source has under `eoas`, unless it has a later end."""
+    return cycle._replace(active_end=_read_cell(cell)) if cycle.is_open else cycle
 
 
 def _read_cell(value: object) -> End:
@@ -70,8 +75,10 @@ def write_life_cycles(life_cycles: Mapping[str, ProductCycles]) -> str:
 
 
 def _write_cycle(cycle: Cycle) -> str:
-    parts = [cycle.end.value if isinstance(cycle.end, NoDay) else cycle.end, cycle.extended, _LONG_TERM if cycle.is_long_term else None]
+    parts = [write_end(cycle.end), cycle.extended, _LONG_TERM if cycle.is_long_term else None]
     marks = {_DOUBTED_FROM: cycle.doubted_from, _LATE_BUILD: cycle.late_build}
+    if cycle.active_end is not NoDay.NOT_ANNOUNCED:
+        marks[_ACTIVE_END] = write_end(cycle.active_end)
     parts += [f"{mark}={day}" for mark, day in marks.items() if day]
     return " ".join(filter(None, parts))
 
@@ -95,5 +102,5 @@ def _parse_cycle(name: str, cycle_text: str) -> Cycle:
     end, *others = cycle_text.split()
     extended = next(filter(is_date, others), None)
     marks = dict(word.split("=") for word in others if "=" in word)
-    cycle = Cycle(name, read_end(end), extended, _LONG_TERM in others)
+    cycle = Cycle(name, read_end(end), extended, _LONG_TERM in others, active_end=read_end(marks.get(_ACTIVE_END, "open")))
     return cycle._replace(doubted_from=marks.get(_DOUBTED_FROM), late_build=marks.get(_LATE_BUILD))

@@ -56,7 +56,9 @@ class ProgramTable:
         self.products = {product.id: product for product in products}
         self.life_cycles = life_cycles
         self.distributions = distributions
-        self._packages = {name: product for product in self.products.values() for name in (*product.packages, *product.vendor_packages)}
+        # The packages of a generated product only say that distributions ship it.
+        packaged = [product for product in self.products.values() if not product.is_generated]
+        self._packages = {name: product for product in packaged for name in (*product.packages, *product.vendor_packages)}
         self._cached_match = lru_cache(_MOST_REMEMBERED)(self._match)
 
     def match(self, name: str, version: str = "", *, is_software: bool = False) -> ProgramMatch | None:
@@ -128,7 +130,8 @@ class ProgramTable:
                 return match
         if labelled := self._match_label(name, version):
             return labelled
-        matches = [match for match in self._list_matches(name, version, is_software) if not match.product.is_own or self._has_cycle(match)]
+        matches = list(self._list_matches(name, version, is_software))
+        matches = [match for match in matches if not match.product.is_little_known or self._has_cycle(match)]
         if matches:
             # ".NET 4.8" is the Framework, since .NET has no such release.
             return next(filter(self._has_cycle, matches), matches[0])
@@ -150,7 +153,7 @@ class ProgramTable:
             # Elsewhere, "Node 4", "Node 18.197.1.2" and "Vault 1" are machines and a room.
             dots = chosen_version.count(".") if chosen_version else 0
             is_release = dots in (1, 2) or (is_software and not dots and match.numbers > _MOST_NODES and self._has_cycle(match))
-            if not is_ordinary or (is_release and not product_name.product.is_own):
+            if not is_ordinary or (is_release and not product_name.product.is_little_known):
                 yield match
 
     def _match_label(self, name: str, version: str) -> ProgramMatch | None:

@@ -48,11 +48,11 @@ from supportable.policy.folders.installed_dates import (
 )
 from supportable.policy.folders.pack_files import VOCABULARY_PARTS, pack_folders, pack_folders_in, read_files
 from supportable.policy.tables.release_dates import next_number
+from supportable.program_dates.generated import whole_table
 from supportable.program_dates.installed import read_renewed_programs
 from supportable.program_dates.loading import DATA
 from supportable.program_dates.records import ProductCycles
 from supportable.program_dates.renewing import read_life_cycles, renew, write_life_cycles
-from supportable.program_dates.table import shipped_table
 
 _TO_CONFIRM = (DifferenceKind.REVIVED, DifferenceKind.END_REMOVED)
 _CHANGES = (DifferenceKind.NEW, DifferenceKind.MOVED, DifferenceKind.NOW_SHORT_TERM, DifferenceKind.NOW_LONG_TERM, *_TO_CONFIRM)
@@ -91,8 +91,9 @@ def install_dates(
     """Install dates in `file` for the built-in packs and their `updates`, and return what changed: with `full`, each change."""
     with lock_for_update(file):
         installed = read_replacements(file)
-        renewed = read_renewed_programs(find_program_dates(installed))
-        programs = {**shipped_table().life_cycles, **renewed}
+        text = find_program_dates(installed)
+        renewed = read_renewed_programs(text) | read_renewed_programs(text, is_generated=True)
+        programs = {**whole_table().life_cycles, **renewed}
         update = merge_source(data, pack_folders(tuple(updates)), apply_corrections(installed), programs, today=today, confirmed=confirmed)
         if renewed := renewed | update.programs:
             update.replacements.append(DateUpdate(PROGRAMS, "", {PROGRAMS: write_life_cycles(renewed)}))
@@ -223,7 +224,7 @@ def _merge_dates(
 
 def _merge_program(name: str, old: ProductCycles, data: SourceData, update: DatesUpdate, *, today: str, confirmed: bool) -> None:
     """Add to `update` what becomes of the cycles of a common program."""
-    product, source_cycles, day = shipped_table().products[name], data.programs.get(name), data.as_of[:10]
+    product, source_cycles, day = whole_table().products[name], data.programs.get(name), data.as_of[:10]
     if source_cycles is None:
         # A list of builds, or a reply about one product, is not expected to have it.
         if len(data.programs) > 1:

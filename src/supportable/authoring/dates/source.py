@@ -30,8 +30,8 @@ from supportable.facts.dates import is_date
 from supportable.files.decoding import decode
 from supportable.policy.folders.entry_files import LOADER
 from supportable.program_dates import records
+from supportable.program_dates.generated import whole_table
 from supportable.program_dates.renewing import read_cycles
-from supportable.program_dates.table import shipped_table
 
 DEFAULT_SOURCE = "https://endoflife.date"
 
@@ -131,7 +131,7 @@ def _from_reply(data: bytes) -> SourceData:
     if reply.get("total", len(api_products)) != len(api_products):
         raise _UnusableError(f"it announces {reply['total']!r} products, but has {len(api_products)}")
     products, programs = {}, {}
-    known_programs, as_of = shipped_table().map_addresses(), _in_utc(reply.get("generated_at"))
+    known_programs, as_of = whole_table().map_addresses(), _in_utc(reply.get("generated_at"))
     for entry in filter(_is_mapping, api_products):
         name = str(entry.get("name"))
         if product := DATED_PRODUCTS.get(name):
@@ -174,7 +174,7 @@ def _from_clone(clone: Checkout) -> SourceData:
     for product in DATED_PRODUCTS.values():
         if releases := _read_releases(clone, commit, product.file or product.name, product.title):
             products[product.name] = _parse_cycles(product, releases)
-    for program in shipped_table().map_addresses().values():
+    for program in whole_table().map_addresses().values():
         if releases := _read_releases(clone, commit, program.id, program.title):
             programs[program.id] = _parse_program(program, releases, as_of)
     return SourceData(products, as_of, f"commit {commit[:12]} of {as_of[:10]}", programs=programs)
@@ -238,7 +238,7 @@ def _parse_program(program: records.ProgramProduct, releases: list[dict[str, Any
     _check_releases(program.title, releases, {"support": "eol", "extended": "eoes"})
     rows = []
     for release in releases:
-        rows.append(release | {column: release.get(find_key(release, column)) for column in ("eol", "eoes", "lts")})
+        rows.append(release | {column: release.get(find_key(release, column)) for column in ("eol", "eoas", "eoes", "lts")})
     return read_cycles(program, rows, as_of[:10])
 
 

@@ -66,7 +66,7 @@ def read_product(product_file: ProductFile, file: str, problems: Problems, as_of
         problems.add(f"`{title}` cannot be the name of a product", product_file.place, "write its name under `title`")
     as_of = product_file.published or as_of
     dated_cycles = add_doubts(rows, as_of) if as_of else tuple(rows)
-    return OwnDates(_describe_product(product_file, title), dated_cycles), skipped_cycles
+    return OwnDates(describe_product(product_file, title), dated_cycles), skipped_cycles
 
 
 def _read_cycle(name: str, file_cycle: WrittenCycle) -> Cycle:
@@ -87,7 +87,7 @@ def _name_product(product_file: ProductFile) -> str:
     return on_one_line(product_file.title or product_file.name[:1].upper() + product_file.name[1:])
 
 
-def _describe_product(product_file: ProductFile, title: str) -> ProgramProduct:
+def describe_product(product_file: ProductFile, title: str) -> ProgramProduct:
     """Return the names of a product. One that we know keeps its id, title and packages, and gains only the names that it lacks."""
     names = _list_names(product_file, title)
     ordinary_names = tuple(name for name in names if name.casefold() in _list_ordinary_names())

@@ -56,13 +56,16 @@ class Checkout:
         object_name = f"{commit}:{path}"
         kind = self._git("cat-file", "-t", object_name)
         if kind == b"tree\n":
-            listing = self._git("ls-tree", "-r", "--name-only", "-z", "--full-tree", commit, f"{path}/") or b""
-            names = filter(None, listing.decode().split("\0"))
-            return "\n\n".join(self.text(name, commit) or "" for name in names)
+            return "\n\n".join(self.text(name, commit) or "" for name in self.list_files(path, commit))
         if kind != b"blob\n":
             return None
         data = self._git("cat-file", "blob", object_name)
         return decode(data) if data is not None else None
+
+    def list_files(self, folder: str, commit: str) -> list[str]:
+        """Return the paths of all files below a folder at a commit."""
+        listing = self._git("ls-tree", "-r", "--name-only", "-z", "--full-tree", commit, f"{folder}/") or b""
+        return [path for path in listing.decode().split("\0") if path]
 
     def moved_to(self, path: str, commit: str) -> str:
         """Return the new path of a file that no longer exists at a commit, or an empty string if the history shows no rename."""

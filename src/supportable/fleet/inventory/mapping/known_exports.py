@@ -8,7 +8,7 @@ from typing import Any
 
 from supportable.facts.catalogue import per_catalogue
 from supportable.policy.tables.products import systems_without_policy
-from supportable.products.catalogue import find_listed_product
+from supportable.products.catalogue import find_listed_product, is_appliance
 
 
 @cache
@@ -41,5 +41,5 @@ def uncovered_system(text: str) -> str | None:
         return desktop
     words = (word for system in systems_without_policy() for word in system.words)
     named = next((word for word in words if re.search(rf"(?i)\b{re.escape(word)}(?![a-z])", text)), None)
-    # The user may have imported its dates.
-    return None if named is None or find_listed_product(text) else named
+    # The table of programs may have its dates.
+    return None if named is None or find_listed_product(text) or is_appliance(text) else named
