@@ -69,6 +69,11 @@ parts:
   before_for: update; hotfix; service pack; gdr; provider
   # Before "for", these end the name of a program of its own, whose version follows: `Veeam Explorer for PostgreSQL 12.1`.
   add_ons: explorer; agent; plug in; plugin; add in; adapter; module; management pack
+  # In a list of installed software, any of the words above makes a part, and so do these: `Microsoft Office 2003 Web Components`.
+  in_lists: for; für; pour; cli; shell; console; toolset; toolkit; libraries; pack; package; template; addin; add on; addon; extension; component; sdk; api; launcher; updater; debugger; studio; viewer; doc; document; help; sample; example; manifest; desktop; redistributable; assemblies; mui; proof; proofing; shared; mvc; web pages; router; notifier; anti spam; access database engine; db; portal
+  # Entries that begin so are parts. The server is `SQL Server 2016 Integration Services`; the year comes last in the designer's entry,
+  # which a machine with only SQL Server 2019 and 2022 has too.
+  entries: SQL Server Integration Services
 
 # A sentence says that a release runs on the system that it describes. `sentences.py` puts these together.
 runs:

@@ -10,7 +10,7 @@ from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, ParsedPhrase
 from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import TOPIC_PREFIX
-from supportable.facts.programs import Program
+from supportable.facts.programs import Presence, Program
 from supportable.names import name_of
 from supportable.names.written import OTHER
 from supportable.policy.tables.release_dates import dated_releases
@@ -22,7 +22,15 @@ from supportable.program_dates.own_lists import is_listed_product
 
 
 def with_named_programs(deployment: Deployment) -> Deployment:
-    """Return the deployment with a program for each unread application or operating system that the catalogue knows."""
+    """Return the deployment with a program for each unread application or operating system that the catalogue knows.
+
+    An installer's name gives way to that of its release.
+    """
+    if any(program.presence is Presence.INSTALLED for program in deployment.programs):
+        # Imported lazily for fast startup: most input has no such list.
+        from supportable.products.installer_names import with_whole_name
+
+        deployment = deployment.with_programs(map(with_whole_name, deployment.programs))
     for phrase in deployment.parsed_phrases:
         is_unknown_application = phrase.field == WORKLOAD_PRODUCT and phrase.is_unread and not phrase.disputed
         is_role = phrase.values == ((WORKLOAD_PRODUCT, OTHER),)  # `IIS` is read as "some other application".

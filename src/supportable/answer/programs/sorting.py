@@ -41,6 +41,12 @@ def sort_programs(programs: Sequence[Program], stated: Deployment, as_of: str, *
 def _has_rules(program: Program) -> bool:
     """Return whether a pack knows the release. An appliance in a user's list has no operating system for the rules to work on."""
     facts = read_application(program.full_name)
+    if facts and program.presence is Presence.INSTALLED:
+        # Imported lazily for fast startup: most input has no such list.
+        from supportable.products.installer_names import read_entry
+
+        if read_entry(program) is None:
+            return False  # It is only a part, or an update.
     is_own_appliance = is_listed_product(facts.get(WORKLOAD_PRODUCT)) and is_appliance(program.full_name)
     return bool(facts) and not is_own_appliance
 

@@ -122,7 +122,7 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
     """
     context, evaluated = assessment.context, assessment.evaluated
     status = decide_status(assessment)
-    mentions = (*_list_doubtful_programs(assessment), *_judge_mentions(assessment, as_of=as_of))
+    mentions = (*_list_doubtful_programs(assessment), *_judge_mentions(assessment, as_of=as_of), *_judge_possible(assessment, as_of))
     doubted_releases = _list_doubted_releases(assessment)
     release_doubts = [release.doubt for release in doubted_releases] + [mention.doubt for mention in mentions]
     if release_doubts and status is Status.SUPPORTED:
@@ -223,6 +223,16 @@ def _judge_mentions(assessment: RuleEvaluation, *, as_of: str) -> tuple[Doubtful
     from supportable.answer.programs.mentions import find_mentions, judge_mentions
 
     return tuple(judge_mentions([*mentioned, *find_mentions(texts_with_digits)], assessment, as_of=as_of))
+
+
+def _judge_possible(assessment: RuleEvaluation, as_of: str) -> tuple[DoubtfulProgram, ...]:
+    entries = [program for program in assessment.sorted_programs.undated if program.presence is Presence.INSTALLED]
+    if not entries:
+        return ()
+    # Imported lazily for fast startup: most input has no list of installed software.
+    from supportable.answer.programs.possible import judge_possible
+
+    return tuple(judge_possible(entries, assessment, as_of=as_of))
 
 
 def _list_rows(

@@ -18,6 +18,8 @@ _PART = re.compile(rf"\b{any_of('parts.names')}s?\b")
 _BESIDE_PART = re.compile(rf"\b{any_of('parts.beside')}s?\b")
 _PART_FOR = re.compile(rf"\b{any_of('parts.names', 'parts.before_for')}s?$")
 _ADD_ON_FOR = re.compile(rf"\b{any_of('parts.add_ons')}s?$")
+_PART_IN_LIST = re.compile(rf"\b{any_of('parts.names', 'parts.add_ons', 'parts.before_for', 'parts.in_lists')}s?\b")
+_LISTED_PART = re.compile(rf"(?i){any_of('parts.entries')}")
 
 
 def is_only_part(before: str, after: str) -> bool:
@@ -36,6 +38,16 @@ def is_only_part(before: str, after: str) -> bool:
     own_words = _simplify(_FOR.split(after)[0])
     rest, part_count = _PART.subn("", own_words)
     return part_count > 0 and not _BESIDE_PART.sub("", rest).strip()
+
+
+def has_part_word(words: str) -> bool:
+    """Return whether the words that an installer adds to the name of a product make it a part. In a list, one such word is enough."""
+    return _PART_IN_LIST.search(_simplify(words)) is not None
+
+
+def is_listed_part(name: str) -> bool:
+    """Return whether an entry of a list of installed software is a part that is named like the server."""
+    return _LISTED_PART.match(name) is not None
 
 
 def is_add_on(before: str) -> bool:

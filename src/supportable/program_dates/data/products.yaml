@@ -210,7 +210,7 @@ mongodb:
 redis:
   title: Redis
   vendor: Redis
-  editions: [Server, Open Source, OSS, Community]
+  editions: [Server, Open Source, OSS, Community, on Windows]
   packages: [redis, redis#, redis-server]
   lowest: 2
 elasticsearch:

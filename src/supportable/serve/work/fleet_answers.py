@@ -27,6 +27,7 @@ from supportable.fleet.statement import name_skipped_ends
 from supportable.formatting.numbers import many
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
+from supportable.products.installer_names import find_possible
 from supportable.serve.identifying.identity import identity_of_row
 from supportable.serve.storage import joined, sources
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
@@ -103,8 +104,9 @@ def _add_endings(examples: list[_Example], rows: Any, counter: EndOfSupportCount
 def _renew_at_expiry(how: StoreOptions, row: dict[str, Any], as_of: str) -> StoreOptions:
     """Return the options with an earlier date for the next judging, if this row needs one: its contract may expire first."""
     # An operating system among the programs is only a mention where the row has another.
-    if any(program.presence is Presence.MENTIONED or is_about_machine(program) for program in list_programs(row.get(DOUBTS, ""))):
-        # An answer has no date for a release that is only mentioned, but changes when that is about to end.
+    programs = list_programs(row.get(DOUBTS, ""))
+    if any(program.presence is Presence.MENTIONED or is_about_machine(program) or find_possible(program) for program in programs):
+        # An answer has no date for a release that is only mentioned or possible, but changes when that is about to end.
         how = how._replace(due=min(how.due, add_days(as_of, 1)))
     if not row.get(CONTRACTS):
         return how

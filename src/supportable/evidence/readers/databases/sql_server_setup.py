@@ -13,7 +13,6 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import dropwhile, islice
 
 from supportable.evidence.readers.databases.database_servers import product_facts, server_facts, server_of
-from supportable.evidence.readers.databases.sql_server_objects import reported_version
 from supportable.evidence.readers.databases.sql_server_version import observe_edition
 from supportable.evidence.readers.naming.machines import machine_name
 from supportable.evidence.readers.naming.windows_releases import observe_caption
@@ -23,6 +22,7 @@ from supportable.evidence.readers.parsing.texts import SourcedText, lines_of
 from supportable.evidence.readers.reader import Evidence, Reader
 from supportable.facts.fact import Observation, Source
 from supportable.facts.fields import FIELDS
+from supportable.products.sql_server_names import reported_version
 
 _PAIR = re.compile(r"([A-Z][A-Za-z ]{1,30}): {1,40}(\S.{0,199})")
 _ENGINE = re.compile(

@@ -13,7 +13,6 @@ from collections.abc import Collection, Mapping
 from functools import partial
 from typing import NamedTuple
 
-from supportable.evidence.readers.databases.sql_server_objects import name_engine
 from supportable.evidence.readers.naming.windows_releases import WINDOWS_EVALUATION, server_builds
 from supportable.facts.catalogue import per_catalogue
 from supportable.facts.fact import ABSENT, Absence, Value
@@ -41,6 +40,7 @@ from supportable.products.find import find_releases
 from supportable.products.lists import split_list
 from supportable.products.other_programs import is_part_of_server, may_be_other_program
 from supportable.products.presence import NamedAs
+from supportable.products.sql_server_names import name_engine
 
 CellFacts = Mapping[str, Value | Absence]
 """Values by full field name, with `ABSENT` for a field that is known to be absent."""

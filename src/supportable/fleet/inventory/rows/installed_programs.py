@@ -1,6 +1,7 @@
 """Read a scanner's list of installed software (`installed: true` in a mapping), which has drivers and desktop tools too.
 
-A program with end dates is recorded as installed. Any other is only counted: it changes no result, and a machine has hundreds.
+An entry that is, or may be, a release with end dates is recorded as installed.
+Any other is only counted: it changes no result, and a machine has hundreds.
 """
 
 from typing import Any, NamedTuple
@@ -10,18 +11,18 @@ from supportable.facts.programs import Presence, Program
 from supportable.fleet.inventory.cells import join_columns, list_versions, rows_by_text, text_column
 from supportable.fleet.inventory.columns.tool_lists import VERSION_AFTER_DASH
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
-from supportable.fleet.inventory.mapping.cell_values import NO_FACTS, is_placeholder
+from supportable.fleet.inventory.mapping.cell_values import is_placeholder
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.inventory.mapping.model import Column
-from supportable.fleet.inventory.report import InventoryTally
+from supportable.fleet.inventory.report import InventoryTally, is_shown
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks, split_version
 from supportable.fleet.inventory.rows.unchecked_programs import find_reason
 from supportable.fleet.rows.normal_form import INVENTORY
 from supportable.fleet.rows.unchecked import Reason, UncheckedProgram
-from supportable.products.applications import read_application, write_program
+from supportable.products.applications import write_program
 from supportable.products.catalogue import is_client_package
+from supportable.products.installer_names import read_entry
 from supportable.products.lists import LINE_BREAK
-from supportable.products.other_programs import names_release
 from supportable.redaction.text import redact_with_accounts
 
 
@@ -52,7 +53,7 @@ def take_installed(
                 for row in rows:
                     cluster_software.setdefault(row, []).append(name)
                 continue
-            program = _read_dated_program(column, name, version)
+            program = _read_dated_program(column, name, version, tally)
             if program is None and is_placeholder(name):
                 continue
             tally.count_installed(column.name, name, is_dated=program is not None)
@@ -97,20 +98,17 @@ def _find_skipped(column: Column, program: Program) -> UncheckedProgram | None:
     return UncheckedProgram(program.name, find_reason(column, mapped_name) or Reason.UNKNOWN, program.version)
 
 
-def _read_dated_program(column: Column, text: str, version: str | None) -> Program | None:
-    """Return the program that a text names, or `None` if no end dates are known for it. `version` may have been appended to the text."""
-    as_typed = split_version(text, version, column)
+def _read_dated_program(column: Column, text: str, version: str | None, tally: InventoryTally) -> Program | None:
+    """Return the program that a text is or may be, or `None` if no end dates are known for it. The text may end with `version`."""
+    as_typed = split_version(text, version, column)._replace(presence=Presence.INSTALLED)
     # The user's mapping may define the text itself (translated, unknown or absent), with or without its version.
-    mapped_text = next(filter(column.has_own_meaning, (text, as_typed.name)), None)
-    cell = column.read(mapped_text or text)
-    if cell.facts == NO_FACTS or is_client_package(as_typed):
-        return None  # The text is understood to say nothing, or the package has only a database's client.
-    if cell.facts is None or WORKLOAD_RELEASE not in cell.facts:
-        # No release was recognised. The table of common programs may know it (Tomcat 8.5), but the mapping's definition wins.
-        return as_typed if has_dates(as_typed) and mapped_text is None else None
-    if cell.has_unread and not names_release(text, cell.facts[WORKLOAD_RELEASE]):
-        return None  # Only a stray word matched: the `SE` of `Visual J# 2.0 Redistributable - SE` is no Exchange Server SE.
-    # The name is later read again without the mapping. Unless that gives the same facts, it must be rewritten.
-    if cell.facts.items() <= read_application(text).items():
-        return as_typed
-    return write_program(cell.facts, INVENTORY)  # `SQL Server 2012 Database Engine Services 11.4.7001.0` is such a name.
+    if mapped_text := next(filter(column.has_own_meaning, (text, as_typed.name)), None):
+        facts = column.read(mapped_text).facts
+        return write_program(facts, INVENTORY) if facts and WORKLOAD_RELEASE in facts else None
+    reading = read_entry(as_typed)
+    if reading is None or is_client_package(as_typed):
+        return None
+    if reading.is_sure:
+        return reading.program
+    # The answer quotes a possible match, so its other words must be harmless.
+    return as_typed if is_shown(tally.show(as_typed.name, text)) else as_typed._replace(name=f"{reading.program.name} with other words")

@@ -38,7 +38,7 @@ from supportable.fleet.inventory.rows.mentioned_releases import find_role, holds
 from supportable.fleet.inventory.rows.misleading_rows import list_exact_texts
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
 from supportable.fleet.rows.normal_form import INVENTORY, program_mark
-from supportable.products.applications import is_made_for_product, read_application
+from supportable.products.applications import read_application
 from supportable.products.catalogue import Kind, repeats_facts
 from supportable.products.find import Mention, may_be_numbered, write_release_filters
 from supportable.products.lists import split_list
@@ -206,8 +206,6 @@ class ReleaseSearch:
         mapped_as = [column for column in self._mapping.columns if resolve_column(column.name, [name]) == name]
         if any(column.has_own_meaning(text) for column in mapped_as):
             return []
-        if any(column.is_installed for column in mapped_as) and is_made_for_product(text):
-            return []  # A scanner gives each program its own version.
         pieces = split_list(text)
         unexplained = [piece for piece in pieces if not any(column.has_own_meaning(piece) for column in mapped_as)]
         mentions = search_cell(text if unexplained == pieces else "; ".join(unexplained))
@@ -295,9 +293,12 @@ def _only_mention(mention: Mention) -> Mention:
 
 
 def _reads_itself(column: Column, mention: Mention) -> bool:
-    """Whether a mapped column records this program of the table by itself, or is a scanner's list, in which only whole names count."""
+    """Whether a mapped column records this program of the table by itself, or is a scanner's list, which has a rule of its own."""
     product = mention.release.product
+    if column.is_installed:
+        # Some scanners list the operating system among the programs.
+        return not (product.has_rules and Kind.APPLICATION not in product.kinds and _is_alone(mention))
     if product.has_rules or column.is_extra:
         return False
     takes_it = column.lists_programs or (column.main_field == OS_RELEASE and Kind.APPLIANCE in product.kinds)
-    return column.is_installed or (takes_it and _is_alone(mention))
+    return takes_it and _is_alone(mention)
