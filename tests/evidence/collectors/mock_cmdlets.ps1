@@ -126,6 +126,21 @@ function global:Get-ItemProperty {
     $Values = ($Case[$View] ?? @{})[$LiteralPath -replace '^HKLM:\\SOFTWARE\\(Wow6432Node\\)?Microsoft\\Microsoft SQL Server\\']
     if ($Values -and $Values.Contains($Name)) { [pscustomobject] $Values }
 }
+# Every node has a program, a key without values, and one whose values have odd types.
+function global:Get-ChildItem {
+    [CmdletBinding()] param([string] $Path, [string] $LiteralPath, [string] $Filter)
+    if ($LiteralPath -notlike 'HKLM:*\Uninstall') { return Microsoft.PowerShell.Management\Get-ChildItem @PSBoundParameters }
+    Wait-IfHanging
+    $Usual = @{ DisplayName = 'Example Agent'; DisplayVersion = '1.2'; Publisher = 'Example'; RegOwner = 'hunter2' }, @{},
+        @{ DisplayName = "Example Tool`0hunter2"; DisplayVersion = 7; Publisher = 'Example', 'Tools' }
+    $Keys = $LiteralPath -like '*\Wow6432Node\*' ? $Case['Programs32'] : $Usual + $Case['Programs']
+    foreach ($Values in $Keys | Where-Object { $null -ne $_ }) {
+        [pscustomobject] @{ Values = $Values } | Add-Member -PassThru -MemberType ScriptMethod -Name GetValue -Value {
+            if ($this.Values['Deleted']) { throw [IO.IOException] 'The key has been marked for deletion.' }
+            $this.Values[$args[0]]
+        }
+    }
+}
 function global:Get-Service([string] $Name = '*') {
     if ($Case['Service']) {
         return $Case.Service | Where-Object { $_.Name -like $Name } | ForEach-Object { New-Typed 'System.ServiceProcess.ServiceController' $_ }
@@ -258,6 +273,7 @@ function global:Get-Command {
     [pscustomobject] @{ FileVersionInfo = $Version }
 }
 function global:Test-Path([string] $LiteralPath, [string] $PathType) {
+    if ($LiteralPath -like 'HKLM:*\Uninstall') { return $true }
     if ($LiteralPath.StartsWith($env:SystemRoot)) { Wait-IfHanging }
     Microsoft.PowerShell.Management\Test-Path @PSBoundParameters
 }

@@ -36,6 +36,14 @@ Invoke-Design 'node-without-sql' ($Three + $Group) $Replica, $Replica, @{}
 Invoke-Design 'node-without-replica' ($Three + $Group) $Replica, $Replica, $Unclustered
 Invoke-Design 'node-down' ($Group + @{ Down = 'N2' }) $Replica
 
+function Get-Program([string] $Name, [string] $Version) { @{ DisplayName = $Name; DisplayVersion = $Version; Publisher = 'Example' } }
+$OfSetup = (Get-Program 'Microsoft SQL Server 2022 (64-bit)' ''), (Get-Program 'SQL Server 2022 Database Engine Services' '16.0.1000.6'),
+    (Get-Program 'Microsoft SQL Server 2012 Native Client ' '11.4.7462.6'), (Get-Program 'Browser for SQL Server 2022' '16.0.1000.6')
+$Current = $Replica + @{ Programs = $OfSetup }
+Invoke-Design 'current-programs' $Group $Current, $Current
+Invoke-Design 'ended-programs' $Group ($Current + @{ Programs32 = Get-Program 'Node.js' '16.20.2' }),
+    ($Replica + @{ Programs = @{ Deleted = $true }, (Get-Program 'MySQL Server 5.7' '5.7.44') })
+
 $Veritas = @{ Service = @{ Name = 'Had'; DisplayName = 'Veritas High Availability Engine'; Status = 'Running' }
     System = 'Microsoft Windows Server 2019 Datacenter', '10.0.17763' }
 Invoke-Design 'veritas' $Veritas $Unclustered, $Unclustered

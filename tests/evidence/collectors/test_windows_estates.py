@@ -92,6 +92,22 @@ def test_a_32_bit_shell_is_refused_with_the_command_to_use(folder):
     assert not list(folder.glob("32-bit-shell/*.zip"))
 
 
+def test_installed_programs_are_listed_for_each_node(check):
+    """Those of both views of the registry, also after a key that cannot be read."""
+    advice = check("ended-programs")
+    programs = {(program.node, program.name, program.version) for program in advice.judgement.deployment.programs}
+
+    assert programs >= {("N1", "Node.js", "16.20.2"), ("N2", "MySQL Server 5.7", "5.7.44"), ("N2", "Example Tool", "7")}
+    assert ("N2", "Node.js", "16.20.2") not in programs
+    assert advice.answer.group == "act-now"
+
+
+def test_what_setup_installs_with_sql_server_changes_nothing(check):
+    advice = check("current-programs")
+
+    assert (advice.answer.group, list_applications(advice)) == ("fine", ["SQL Server 2022"])
+
+
 def test_a_bundle_shows_a_node_that_is_down(check):
     """As pasted output does."""
     assert "N2 is offline" in text_of(check("node-down"))

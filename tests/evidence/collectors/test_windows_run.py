@@ -143,7 +143,8 @@ NOT_SAVED = {
     "another property has the same": "ExSetup.FileName ExSetup.InternalName Get-Service.ServiceName Get-Service.StartMode"
     " Get-Service.State Get-WindowsFeature.ServerComponentDescriptor",
     "only other objects of that reader have it": "DriverSignatures.Company DriverSignatures.HasDevice DriverSignatures.PathName"
-    " DriverSignatures.State ExchangeDatabaseStorage.ClusterName Get-Service.Company Get-Service.HasDevice PowerShellEngine.Release",
+    " DriverSignatures.State ExchangeDatabaseStorage.ClusterName Get-Service.Company Get-Service.HasDevice PowerShellEngine.Release"
+    " InstalledPrograms.Node InstalledPrograms.ProviderName",
     "no rule for that product reads it": "SqlServerDatabaseStorage.Deduplicated",
 }
 """The properties that a reader asks for in vain, by the reason."""

@@ -1,8 +1,8 @@
 #Requires -Version 3.0
 # supportable collect for a Windows cluster node.
 #
-# Review this script before you run it: it is short and self-contained. It queries Windows, the cluster, the SQL Server registry keys,
-# Exchange and VMware Tools, and writes the results to a new folder and a zip file in the destination folder.
+# Review this script before you run it: it is short and self-contained. It queries Windows, the installed programs, the cluster,
+# SQL Server's registry keys, Exchange and VMware Tools, and writes the results to a new folder and a zip file in the destination.
 # It changes nothing else: the commands in part 1 are read-only. It never runs Test-Cluster; it reads the results of earlier runs.
 # Passwords, keys, tokens, serial numbers, email addresses and accounts in paths are redacted (part 2). Nothing is uploaded.
 # If a service, command or server fails, the failure is recorded and collection continues.
@@ -110,6 +110,7 @@ $Items = @(
     @{ Name = 'Get-Service'; Why = 'the cluster service and third-party software, without accounts or command lines'; Get = {
         $InCluster = @{ Expression = { if ($_.Name -eq 'ClusSvc') { Get-ClusterMembership } }; Name = 'InCluster' }
         Get-Service | Select-Object -Property 'Name', 'DisplayName', 'Status', 'StartType', $InCluster } }
+    @{ Name = 'InstalledPrograms'; Why = 'name, version and publisher of each program, for its end date'; Get = { Get-InstalledProgram } }
     @{ Name = 'Get-WindowsFeature'; Why = 'the cluster feature, and features that a policy rules out'
         Save = 'Name', 'InstallState'; Get = { Get-WindowsFeature } }
     @{ Name = 'Win32_DeviceGuard'; Why = 'whether Credential Guard runs, since Windows Server 2016'
@@ -211,6 +212,28 @@ $FilesQuery = 'SELECT physical_name FROM sys.master_files WHERE state = 0 AND is
 $SavedColumns = 'ProductVersion', 'ProductLevel', 'ProductUpdateLevel', 'Edition', 'ComputerNamePhysicalNetBIOS', 'ag_name',
     'replica_server_name', 'availability_mode_desc', 'failover_mode_desc', 'secondary_role_allow_connections_desc', 'basic_features',
     'is_distributed', 'is_contained', 'cluster_type_desc'
+
+# Win32_Product is never asked, because it has Windows Installer check and repair every package. Only three values of each key are read:
+# Get-ItemProperty would read all of them, and fail at a malformed one. A 32-bit Windows has no second key.
+function Get-InstalledProgram {
+    foreach ($Software in 'HKLM:\SOFTWARE', 'HKLM:\SOFTWARE\Wow6432Node') {
+        $Uninstall = "$Software\Microsoft\Windows\CurrentVersion\Uninstall"
+        if (-not (Test-Path -LiteralPath $Uninstall)) { continue }
+        foreach ($Key in @(Get-ChildItem -LiteralPath $Uninstall)) {
+            $Program = [ordered] @{}
+            try {
+                # A value may be a number, or go on after the NUL character that ends its text.
+                foreach ($Name in 'DisplayName', 'DisplayVersion', 'Publisher') {
+                    $Program[$Name] = ([string] $Key.GetValue($Name)).Split([char] 0)[0].Trim()
+                }
+            } catch {
+                # The failure stays in $Error, and is recorded.
+                continue
+            }
+            if ($Program.DisplayName) { [pscustomobject] $Program }
+        }
+    }
+}
 
 # Software that has no hardware registers its devices under ROOT.
 function Get-DriverWithCompany {

@@ -10,6 +10,7 @@ from supportable.evidence.concluding.machines import MachineLookup
 from supportable.evidence.readers.databases.sql_server_objects import name_engine
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, ConditionalObservation
 from supportable.evidence.records import EvidenceRecords
+from supportable.facts.fact import Observation
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.names import name_of
@@ -42,7 +43,10 @@ def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords,
         Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint), publisher=hint.publisher)
         for hint in installed
     ]
-    return list(map(_with_name_of_engine, programs))
+    # The entry of an instance's installer has an older build than the instance itself reports.
+    reported = {entry.value for entry in resolved.about(WORKLOAD_RELEASE, Observation) if entry.source.file not in written_files}
+    named = map(_with_name_of_engine, programs)
+    return [program for program in named if not reported or read_application(program.full_name).get(WORKLOAD_RELEASE) not in reported]
 
 
 def _with_name_of_engine(program: Program) -> Program:
