@@ -100,7 +100,7 @@ def test_names_are_matched_whole():
         ("nginx", "1.18.0-6ubuntu14.10", Origin.DISTRIBUTION),
         ("nginx", "1.24.0-1~jammy", Origin.VENDOR),
         ("nginx", "1:1.24.0-1.el8.ngx", Origin.VENDOR),
-        ("python3", "3.10.6-1~22.04", Origin.DISTRIBUTION),
+        ("python3", "3.10.6-1~22.04", Origin.UNMARKED),
         ("php8.3-cli", "8.3.6-1+ubuntu22.04.1+deb.sury.org+1", Origin.VENDOR),
         ("nodejs", "18.20.8-1nodesource1", Origin.VENDOR),
         ("postgresql13-server-13.22-1PGDG.rhel8.x86_64", "", Origin.VENDOR),

@@ -55,7 +55,7 @@ class Machine(NamedTuple):
 
     def find_origin(self, named: Origin) -> Origin:
         """Return whose package a program is here. What its name says outranks what is stated for the machine."""
-        if named is not Origin.UNSTATED or self.has_distribution_packages is None:
+        if named in (Origin.VENDOR, Origin.DISTRIBUTION) or self.has_distribution_packages is None:
             return named
         return Origin.DISTRIBUTION if self.has_distribution_packages else Origin.VENDOR
 
@@ -177,10 +177,13 @@ def judge_match(table: ProgramTable, match: ProgramMatch, system: str | None, da
         return ProgramSupport(Standing.UNDATED, vendor_support.release)
     if _is_unshipped(table, match, system):
         return vendor_support
+    if system is None and vendor_support.standing is Standing.ENDED and _is_older_than_all_packages(table, match, day):
+        return vendor_support
 
     distro_support = _find_distro_support(table, match, system, day)
+    is_package = is_installed or (match.origin is Origin.UNMARKED and system is not None)
     # Only a distribution calls its build of Java plainly "OpenJDK".
-    is_distributions = match.origin is Origin.DISTRIBUTION or is_installed or bool(product.builds and distro_support)
+    is_distributions = match.origin is Origin.DISTRIBUTION or is_package or bool(product.builds and distro_support)
     if vendor_support.standing is Standing.MAY_HAVE_ENDED and (is_distributions or distro_support):
         # The vendor's cadence says nothing of a distribution's package.
         vendor_support = vendor_support._replace(standing=Standing.SUPPORTED)
@@ -209,11 +212,20 @@ def _may_be_distro_package(match: ProgramMatch, system: str | None) -> bool:
 
 
 def _is_unshipped(table: ProgramTable, match: ProgramMatch, system: str | None) -> bool:
-    """Return whether a distribution is known not to ship this release."""
+    """Return whether a distribution is known not to ship this release, or this package of it."""
     distribution = table.distributions.get(system) if system else None
+    if distribution and distribution.marks_all and match.origin is Origin.UNMARKED:
+        return True
     if distribution is None or match.product.id not in distribution.ships:
         return False
     return not any(overlaps(match.numbers, numbers_of(cycle.name)) for cycle in distribution.ships[match.product.id])
+
+
+def _is_older_than_all_packages(table: ProgramTable, match: ProgramMatch, day: str) -> bool:
+    """Return whether a release is too old for any distribution to maintain it. One between two may be SLES's, which has no table."""
+    cycles = [cycle for distribution in table.distributions.values() for cycle in distribution.ships.get(match.product.id, ())]
+    oldest = min((numbers_of(cycle.name) for cycle in cycles if cycle.last_day >= day), default=None)
+    return oldest is not None and match.numbers < oldest and not overlaps(match.numbers, oldest)
 
 
 def _find_distro_support(table: ProgramTable, match: ProgramMatch, system: str | None, day: str) -> ProgramSupport | None:

@@ -30,6 +30,12 @@ def load_generated_programs() -> ShippedPrograms:
     return cached("generated-programs", ("program_dates",), None, partial(_read_files, is_generated=True))
 
 
+@cache
+def load_packagers() -> dict[str, list[str]]:
+    """Return the names of those who build packages, under `distribution` and `vendor`."""
+    return cached("packagers", ("program_dates",), None, _read_packagers)
+
+
 def find_vendor_name(vendor_id: str) -> str | None:
     """Return the name of a vendor, or of a distribution's maintainer."""
     return _map_vendor_names(is_generated=False).get(vendor_id) or _map_vendor_names(is_generated=True).get(vendor_id)
@@ -58,6 +64,12 @@ def _read_files(*, is_generated: bool) -> ShippedPrograms:
     return ShippedPrograms(products, {product: dates for product, dates in life_cycles.items() if product in entries}, distributions)
 
 
+def _read_packagers() -> dict[str, list[str]]:
+    import yaml
+
+    return dict(yaml.safe_load((DATA / "packagers.yaml").read_bytes()))
+
+
 def _read_product(product: str, entry: dict[str, Any]) -> ProgramProduct:
     parts: dict[str, Any] = {}
     for key, value in entry.items():
@@ -74,4 +86,5 @@ def _read_distributions(entry: dict[str, Any]) -> dict[str, Distribution]:
     ships: dict[str, tuple[Cycle, ...]] = dict.fromkeys(entry.get("lacks", ()), ())
     for product, ends in entry["ships"].items():
         ships[product] = tuple(Cycle(name) if end == "unknown" else Cycle(name, read_end(end)) for name, end in ends.items())
-    return {system: Distribution(maintainer, entry["source"], entry["as_of"], ships) for system, maintainer in entry["systems"].items()}
+    details = (entry["source"], entry["as_of"], ships, entry.get("marks_all") == "true")
+    return {system: Distribution(maintainer, *details) for system, maintainer in entry["systems"].items()}

@@ -7,6 +7,7 @@ Package(name='php#-cli', version='8.1.2', origin=<Origin.DISTRIBUTION: 3>)
 import re
 from typing import NamedTuple
 
+from supportable.program_dates.loading import load_packagers
 from supportable.program_dates.records import Origin
 
 LONGEST_NAME = 200
@@ -14,11 +15,13 @@ LONGEST_NAME = 200
 
 VERSION = r"[0-9]{1,9}(?:\.[0-9]{1,9}){0,5}"
 _CODE_NAMES = "bionic|focal|jammy|noble|resolute|buster|bullseye|bookworm|trixie"
-# In a package's version. Vendors also write `.el8`, and Ubuntu itself `~22.04`, so only these prove anything.
+# In a package's version. Ubuntu itself writes `~22.04`, so that proves nothing.
 _VENDORS_MARK = re.compile(
     rf"pgdg|\.remi\b|nodesource|sury|\.ngx\b|maria~|ppa[0-9]|\.gbp|[+~](?:{_CODE_NAMES}|ubuntu\.?[0-9]{{2}}\.[0-9]{{2}}|debian\.?[0-9])"
 )
-_DISTRIBUTIONS_MARK = re.compile(r"[0-9]ubuntu[0-9]|[+~]deb[0-9]+u[0-9]|[.+_]el[0-9]|\.amzn[0-9]")
+_DEBS_MARK = re.compile(r"[0-9]ubuntu[0-9]|[+~]deb[0-9]+u[0-9]")
+# EPEL and others who build for these distributions write the same. SUSE's is its release: `150400.` for 15 SP4.
+_RPMS_MARK = re.compile(r"[.+_]el[0-9]|\.amzn[0-9]|-1[56]0[0-9]00\.")
 _IN_BRACKETS = r"\((?:from )?(?:the )?(?:{})(?:'s)?(?: own)?(?: package| repository| repo| build)?\)"
 _SAYS_VENDOR = re.compile(_IN_BRACKETS.format("vendor|upstream|pgdg|remi|nodesource|sury|epel|ppa") + r"|\b(?:from )?pgdg\b(?![0-9.])")
 _SAYS_DISTRIBUTION = re.compile(
@@ -43,10 +46,12 @@ class Package(NamedTuple):
 
 
 def parse_package(name: str, version: str) -> Package:
-    """Return the parts of a package. Without a vendor's mark, it is the distribution's."""
-    is_vendors = _VENDORS_MARK.search(version[:LONGEST_NAME].casefold())
+    """Return the parts of a package. If its release, which would have the mark, is not given, it is the distribution's."""
+    origin = find_origin(version)
+    if origin is Origin.UNSTATED:
+        origin = Origin.UNMARKED if "-" in version else Origin.DISTRIBUTION
     pattern = _NUMBER.sub("#", _ARCHITECTURE.sub("", name[:LONGEST_NAME]))
-    return Package(pattern, read_version(version), Origin.VENDOR if is_vendors else Origin.DISTRIBUTION)
+    return Package(pattern, read_version(version), origin)
 
 
 def find_package(name: str, version: str) -> Package | None:
@@ -77,7 +82,27 @@ def find_origin(text: str) -> Origin:
         return Origin.DISTRIBUTION
     if _SAYS_VENDOR.search(text) or _VENDORS_MARK.search(text):
         return Origin.VENDOR
-    return Origin.DISTRIBUTION if _DISTRIBUTIONS_MARK.search(text) else Origin.UNSTATED
+    return Origin.DISTRIBUTION if _DEBS_MARK.search(text) or _RPMS_MARK.search(text) else Origin.UNSTATED
+
+
+def find_packagers_origin(publisher: str, version: str) -> Origin | None:
+    """Return whose package it is, if its publisher is a known one, and the version has no mark that is surer.
+
+    >>> find_packagers_origin("Fedora Project", "6.0.41-1.el9"), find_packagers_origin("Chris Lamb", "5:7.0.15-1")
+    (<Origin.VENDOR: 2>, None)
+    """
+    if _DEBS_MARK.search(version):
+        return None
+    words = _space_words(publisher[:LONGEST_NAME])
+    for origin in (Origin.DISTRIBUTION, Origin.VENDOR):
+        if any(_space_words(packager) in words for packager in load_packagers()[origin.name.lower()]):
+            return origin
+    return None
+
+
+def _space_words(text: str) -> str:
+    """Return the words with a space on each side, so that `SUSE` is not in `openSUSE`."""
+    return f" {' '.join(re.findall('[a-z]+', text.casefold()))} "
 
 
 def remove_origin_words(text: str) -> str:

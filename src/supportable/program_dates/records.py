@@ -151,6 +151,8 @@ class Distribution(NamedTuple):
     as_of: str
     ships: Mapping[str, tuple[Cycle, ...]]
     """All its cycles of a product; none if it lacks the product. For a product that is not here, we do not know."""
+    marks_all: bool = False
+    """Whether each of its packages has a mark in its release."""
 
 
 class Origin(Enum):
@@ -160,6 +162,8 @@ class Origin(Enum):
     VENDOR = auto()
     """The vendor's or a third party's, which ends with the vendor's release."""
     DISTRIBUTION = auto()
+    UNMARKED = auto()
+    """A package whose release has nobody's mark, such as `1.8.10-1`. That is usual on Debian, but never so on RHEL."""
 
 
 class ProgramMatch(NamedTuple):

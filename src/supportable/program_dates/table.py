@@ -169,7 +169,10 @@ class ProgramTable:
         product = self._packages.get(package.name)
         if product is None or not package.version or not product.is_plausible(package.version):
             return None
-        match = ProgramMatch(product, package.version, Origin.VENDOR if package.name in product.vendor_packages else package.origin)
+        origin = Origin.VENDOR if package.name in product.vendor_packages else package.origin
+        if origin is Origin.UNMARKED and product.has_rules:
+            origin = Origin.DISTRIBUTION  # The vendors of these databases mark or name their own.
+        match = ProgramMatch(product, package.version, origin)
         return match if not product.is_own or self._has_cycle(match) else None
 
     def _find_product_names(self, words: Words) -> Iterator[tuple[_ProductName, bool]]:
