@@ -16,12 +16,9 @@ _IGNORED = re.compile(
     r"""
       \((?:tm|r)\) | [®™]
     | (?<=[0-9])\ [^ ]+\ \(remove\ only\)     # Tomcat's installer adds the name of the service, which users choose.
-    | \(remove\ only\)
-    | (?<=[0-9])\ \([0-9.]+\)                 # a second number for the same release: "Erlang OTP 26.2 (14.2)"
     | \b(?:x64|x86(?:[_-]64)?|amd64|arm64|aarch64|win64|win32|(?:32|64)[ -]?bits?)\b
     | \b(?:sp|service\ pack|cu|build|patch|hotfix|fix\ pack|tr)\ ?[0-9]+[a-z]?\b(?!\.)
     | (?<=update)\ [0-9]+\b(?!\.)             # "Java 8 Update 381"
-    | \b2008r2plus\b                          # the oldest Windows for MongoDB's installer
     | -release-p[0-9]+\b                      # FreeBSD's patch level
     | \b(?:lts|ltsr|version|release|edition)\b
     | \ -\ [a-z]{2}-[a-z]{2}$                 # the language of Office
@@ -33,7 +30,7 @@ _VERSION_AND_RELEASE = re.compile(r"\bv([0-9]{1,2})r([0-9]{1,2})(?:m[0-9])?\b")
 # The first choice has the names with a digit. What follows the numbers of a version is an update or a build: `8u462-b08`, `9.14.1P3`.
 # What precedes them is a package's epoch: `1:10.6.18`.
 _TOKEN = re.compile(
-    rf"(?P<word>\b(?:k8s|f5|[mo]?365)\b)|(?:\bv|\b[0-9]:(?=[0-9]+\.))?(?P<version>{VERSION})[^\s(),;/]*|(?P<other>[^\W\d_]+|[&+#]|\d)"
+    rf"(?P<word>\b(?:k8s|f5|3d|[mo]?365)\b)|(?:\bv|\b[0-9]:(?=[0-9]+\.))?(?P<version>{VERSION})[^\s(),;/]*|(?P<other>[^\W\d_]+|[&+#]|\d)"
 )
 
 

@@ -27,7 +27,8 @@ def judge_possible(entries: Sequence[Program], system: RuleEvaluation, *, as_of:
         if row.program and not row.until:
             entry = entry_by_mention[row.program]
             reason, remedy = f"may be {row.product}, which {doubt.reason}", _advise(entry, row.product)
-            yield DoubtfulProgram(doubt._replace(typed=entry.name, reason=reason, remedy=remedy), row._replace(program=entry))
+            own_row = row._replace(product=entry.name, program=entry, vendor=None, ended="")
+            yield DoubtfulProgram(doubt._replace(typed=entry.name, reason=reason, remedy=remedy), own_row)
 
 
 def _make_mention(possible: Program, system: RuleEvaluation) -> Program:
