@@ -125,8 +125,8 @@ class ProgramTable:
     def _match(self, name: str, version: str, is_software: bool) -> ProgramMatch | None:
         if package := find_package(name, version):
             match = self._match_package(package)
-            # Windows' installers may have such a version too: `Grafana` with `10.2.3-1`. Packages are in lower case.
-            if match or (version and name.islower()):
+            # Windows' installers may have such a version too: `Grafana` with `10.2.3-1`. Packages begin in lower case: `python3-PyYAML`.
+            if match or (version and name[0].islower()):
                 return match
         if labelled := self._match_label(name, version):
             return labelled

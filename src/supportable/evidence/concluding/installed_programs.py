@@ -7,7 +7,6 @@ they run, so they are no facts. They become installed programs.
 from collections.abc import Collection
 
 from supportable.evidence.concluding.machines import MachineLookup
-from supportable.evidence.readers.databases.sql_server_objects import name_engine
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, ConditionalObservation
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation
@@ -38,6 +37,9 @@ def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords,
     installed = [hint for hint in program_hints if hint.source not in application_sources]
     if not installed:
         return []
+    # Imported lazily for fast startup: most evidence has no such list.
+    from supportable.products.installer_names import with_whole_name
+
     machines = MachineLookup(records, written_files)
     programs = [
         Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint), publisher=hint.publisher)
@@ -45,11 +47,5 @@ def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords,
     ]
     # The entry of an instance's installer has an older build than the instance itself reports.
     reported = {entry.value for entry in resolved.about(WORKLOAD_RELEASE, Observation) if entry.source.file not in written_files}
-    named = map(_with_name_of_engine, programs)
+    named = map(with_whole_name, programs)
     return [program for program in named if not reported or read_application(program.full_name).get(WORKLOAD_RELEASE) not in reported]
-
-
-def _with_name_of_engine(program: Program) -> Program:
-    """Call `SQL Server 2014 Database Engine Services` as an inventory's reader does. Its tools keep their names."""
-    name = name_engine(program.full_name)
-    return program._replace(name=name, version="") if name != program.full_name and read_application(name) else program

@@ -18,7 +18,7 @@ from supportable.evidence.readers.reader import INSTALLED, ConditionalObservatio
 from supportable.evidence.readers.windows.clixml_windows import named_machine
 from supportable.facts.fact import Observation, Source
 from supportable.facts.instances import UNCLUSTERED
-from supportable.products.sql_server_names import PATCH_LEVEL, name_engine, reported_version  # noqa: F401
+from supportable.products.sql_server_names import PATCH_LEVEL, reported_version
 
 _CLUSTER_TYPES = {"wsfc": "mscs"}
 """`External` is mostly Pacemaker, but not always."""
