@@ -327,11 +327,28 @@ def test_hypervisors_agree(sweep, command, tmp_path):
 
 
 def test_a_suite_is_read_as_a_hypervisor(command, tmp_path):
-    rows = [
-        {"Server": f"s{at}", "Operating system": SYSTEMS[0], "Hypervisor": name} for at, name in enumerate(("Nutanix AOS 7.6", "VCF 5.2"))
-    ]
+    names = ("AOS 7.6", "Nutanix 7.6", "Nutanix AOS 7.6", "VCF 5.2", "vSAN 8")
+    rows = [{"Server": f"s{at}", "Operating system": SYSTEMS[0], "Hypervisor": name} for at, name in enumerate(names)]
 
     assert {outcome.group for outcome in check_inventory(command, tmp_path, rows).values()} == {"fine"}
+
+
+def test_ended_hosts_are_never_fine_under_any_name(command, tmp_path):
+    names = ["AOS 6.5", "AOS 6.5.2 LTS", "Nutanix 6.5", "AHV with AOS 6.5", "vSAN 6.7", "vSAN 6.6", "Hyper-V 2012 R2", "Azure Local 22H2"]
+    guest = "Windows Server 2019"
+    machine = f"name: a\nos: {guest}\ncluster: none\n"
+    rows = [{"Server": f"s{at}", "Operating system": guest, "Hypervisor": name} for at, name in enumerate(names)]
+    in_cells = check_inventory(command, tmp_path, rows)
+
+    for at, name in enumerate(names):
+        assert ask(f"a single server with {guest}, a VM on {name}").group == "act-now", name
+        assert check_file(f"{machine}hypervisor: {name}\n").group == in_cells[f"s{at}"].group == "act-now", name
+        assert check_file(f"{machine}notes: a VM on {name}\n").group == "unknown", name
+
+
+@pytest.mark.parametrize("words", ["AOS 7.6", "vSAN 8", "Hyper-V 2022", "Azure Local 24H2", "Nutanix 6 nodes", "vSAN 6 nodes", "AOS 2012"])
+def test_current_or_counted_hosts_cost_a_note_nothing(words):
+    assert check_file(f"name: a\nos: Windows Server 2019\ncluster: none\nnotes: a VM on {words}\n").group == "fine"
 
 
 def list_former_wordings() -> Iterator[str]:

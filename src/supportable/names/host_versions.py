@@ -1,10 +1,14 @@
 """Decides whether a number after a hypervisor's name is its version, that of a suite around it, or counts what follows."""
 
+import re
+
 from supportable.facts.derived import derivation_rules
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.scopes import fits
 from supportable.facts.vocabulary import table
+from supportable.names.atoms import squash_name
+from supportable.names.index import name_index
 
 _USUAL_HOSTS_MAX, _USUAL_COUNT_MAX = 4, 5
 """Clusters of these sizes are far more common than releases with such low numbers."""
@@ -15,6 +19,22 @@ SUITE_VERSIONS = {"nodes.nutanix_aos_version": "Nutanix AOS", _VCF_VERSION: "VMw
 RELEASE_FIELDS = (WORKLOAD_RELEASE, OS_RELEASE, HYPERVISOR_VERSION, *SUITE_VERSIONS)
 
 _VMWARE_SUITES = ("vcf", "cloudfoundation", "vvf", "vspherefoundation")
+_NAME_AND_VERSION = re.compile(r"(?i)(?P<name>[a-z ]+?)(?P<version> (?:version )?(?:\d+(?:\.\d+)+|[6-9]$))")
+"""Other whole numbers are no versions: `AOS 2` and `AOS 2012` are servers of Dynamics AX."""
+
+
+def with_usual_host_name(text: str) -> str:
+    """Return a text with the usual name for the release of hosts with which it begins.
+
+    >>> [with_usual_host_name(text) for text in ("AOS 6.5 LTS", "vSAN 6.6", "vSAN 6 nodes")]
+    ['Nutanix AOS 6.5 LTS', 'vSphere 6.5', 'vSAN 6 nodes']
+    """
+    usual_names = name_index().word_lists["host_names"]
+    match = _NAME_AND_VERSION.match(text)
+    for written in (match[0], match["name"]) if match else ():
+        if usual_name := usual_names.get(squash_name(written)):
+            return usual_name + text.removeprefix(written)
+    return text
 
 
 def read_vmware_version(name: str, number: str) -> dict[str, Value | Absence]:

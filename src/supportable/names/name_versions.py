@@ -30,7 +30,7 @@ def read_version(text: AtomText, sense: Sense, name: str, at: int) -> _Version:
     field, product = sense
     if sense == ("nodes.hypervisor", "hyper-v") and text.field == field:
         return _read_hyper_v_year(text, at)
-    if sense == ("nodes.hypervisor", "nutanix-ahv") and (aos := _read_aos_version(text, at)):
+    if sense == ("nodes.hypervisor", "nutanix-ahv") and (aos := _read_aos_version(text, name, at)):
         return aos
     if field not in _VERSION_FIELDS or at >= len(text.atoms) or not text.atoms[at].is_number:
         return {}, at
@@ -72,8 +72,10 @@ def _is_padded_release(text: AtomText, product: str, number: str) -> bool:
     return any(release in text.index.releases[series] for series in text.index.series_by_head.get(product, ()))
 
 
-def _read_aos_version(text: AtomText, at: int) -> _Version | None:
-    """Match `AOS 7.3` after the name of Nutanix or its hypervisor, which has version numbers of its own."""
+def _read_aos_version(text: AtomText, name: str, at: int) -> _Version | None:
+    """Match `Nutanix 7.3`, or `AOS 7.3` after the name of Nutanix or its hypervisor, which has version numbers of its own."""
+    if name == "nutanix" and "." in text.join(at, at + 1):
+        return {"nodes.nutanix_aos_version": text.atoms[at].text}, at + 1
     position = at + 1 if text.join(at, at + 1) in ("with", "on") else at
     if text.join(position, position + 1) != "aos" or not text.join(position + 1, position + 2)[:1].isdigit():
         return None

@@ -49,6 +49,13 @@ remarks:
   # They leave open whether a machine is virtual.
   kinds_of_machine: network appliance; storage appliance; security appliance; appliance; appliances
 
+# The usual names of hosts, each with what else people write before its version. The packs' phrases have the sources.
+host_names:
+  Nutanix AOS: AOS
+  vSphere: vSAN; VMware vSAN
+  vSphere 6.0: vSAN 6.1; vSAN 6.2
+  vSphere 6.5: vSAN 6.6; vSAN 6.6.1
+
 # Filler words.
 silent:
   words: Microsoft; MS; Corporation; Corp; Inc; Ltd; GmbH; Edition; Editions; Version; Versions; Ver; V; Release; Rel; Build; the; a; an; of; on; in; with; for; and; from; by; to; at; is; are; runs; running; installed; auf; mit; für; und; von; im; in; unter; läuft; laufen; der; die; das; ein; eine; server; servers; software; product; system; systems; operating system; OS; Betriebssystem; Linux; GNU; based; cluster; clustered; Cluster Edition; nodes; node; Knoten; database; Datenbank; LTS; GDR; Final; Maipo; Ootpa; Plow; Santiago; Tikanga; Coughlan; Xenial Xerus; Bionic Beaver; Focal Fossa; Jammy Jellyfish; Noble Numbat; Desktop Experience; Expérience de bureau; Expérience utilisateur; Full; Full Installation; Hypervisor; virtual machine; VM; guest; R; TM; C; N; 1607; 1809; 20H2; 21H2; 24H2; Copyright; Evaluation; Eval; Version d'évaluation; Evaluierung; Evaluierungsversion; Core-based Licensing; per core; Server CAL; multilanguage; English; German; Deutsch; Englisch

@@ -53,6 +53,7 @@ from supportable.facts.vocabulary import added_vocabularies
 from supportable.files.decoding import without_invisible
 from supportable.names import name_of
 from supportable.names.combining import combine_facts
+from supportable.names.host_versions import with_usual_host_name
 from supportable.names.named_values import (
     PRODUCT_FIELDS,
     Facts,
@@ -135,6 +136,8 @@ def _read_alone(text: str, field: str) -> WrittenValue:
 
 def _read_value(text: str, field: str, known: Mapping[str, Value] | None) -> WrittenValue:
     text = _DETACHED_R2.sub(r"\1 R2\2", " ".join(without_invisible(text).split())).removeprefix(_AGENT_CLASS)
+    if field == HYPERVISOR:
+        text = with_usual_host_name(text)
     if with_owner := read_named_version(text, field):
         return with_owner
     numbered = _NUMBERED_WORD.fullmatch(text) if field == DOMAIN_ROLE else None

@@ -18,7 +18,7 @@ from supportable.answer.programs.sorting import sort_programs
 from supportable.answer.stack_row import Layer, RowStatus, StackRow
 from supportable.answer.steps.ended_rows import add_day_of_end
 from supportable.facts.fact import USER_INPUT, Source, UnclearInput, UnclearReason
-from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.field_names import HYPERVISOR_VERSION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.files.yaml_text import key_text
 from supportable.formatting.words import day_in_words
@@ -27,6 +27,7 @@ from supportable.names.secondary import is_desktop
 from supportable.products.catalogue import Kind, find_listed_program, find_release, repeats_facts
 from supportable.products.find import find_present
 from supportable.products.standings import Standing
+from supportable.upgrades.releases import releases_for
 
 _LAYER_BY_FIELD = {WORKLOAD_RELEASE: Layer.APPLICATION, OS_RELEASE: Layer.OPERATING_SYSTEM}
 
@@ -86,8 +87,12 @@ def _judge_by_table(mention: Program, system: RuleEvaluation, as_of: str) -> Ite
 
 def _judge_by_rules(mention: Program, releases: Sequence[Facts], system: RuleEvaluation, as_of: str) -> Iterator[DoubtfulProgram]:
     row = _make_row(mention)
+    releases = list(map(_find_dated_release, releases))
     assessments = [assess(place_release(release, system.stated, mention.source), system.normalised.context_for) for release in releases]
     have_ended = [bool(assessment.evaluated.ended) for assessment in assessments]
+    # Hosts are placed without a guest, so any failure is their own. The end of Azure Local is such a rule, and no life cycle.
+    if _find_layer(releases[0]) is Layer.PLATFORM and assessments[0].evaluated.ends_all_support:
+        have_ended[0] = True
     if all(have_ended):
         # Of several releases, the last is the one that ended last.
         yield DoubtfulProgram(_make_doubt(mention, "has ended"), _complete_row(row, releases[-1], assessments[-1]))
@@ -98,6 +103,14 @@ def _judge_by_rules(mention: Program, releases: Sequence[Facts], system: RuleEva
         if day := min((end.day for end in ends if is_soon(end.day, as_of, end.soon_days)), default=None):
             row = _complete_row(row, releases[0], assessments[0])._replace(until=day)
             yield DoubtfulProgram(_make_doubt(mention, f"ends on {day_in_words(day)}"), row)
+
+
+def _find_dated_release(release: Facts) -> Facts:
+    """Return the operating system that a hypervisor ships with, and whose dates it has; any other release as it is."""
+    hosts = releases_for(HYPERVISOR_VERSION, release)
+    systems = {listed.value: listed.ships_with for listed in hosts.releases} if hosts else {}
+    system = systems.get(str(release.get(HYPERVISOR_VERSION)))
+    return {OS_RELEASE: system} if system else release
 
 
 def _find_layer(release: Facts) -> Layer:

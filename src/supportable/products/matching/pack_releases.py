@@ -43,6 +43,7 @@ _DETAILS_AT_MOST = 5
 """The words after the number in `SQL Server 2008 R2 Service Pack 3 Standard`."""
 _NUMBER = r"(?:\d\d?|(?:19|20)\d\d|[4-9]\d00)(?:\D|$)"
 """How a release begins: with one or two digits, a year, or the `7200` of AIX."""
+_NODES = re.compile(r"(?i)[ -](?:node|host)")
 _SERIAL_NUMBER = re.compile(r"[^/]*\d{3}")
 _REST_OF_VERSION = re.compile(r"[cgi]?(?:R[12])?(?=/)|(?<= 20\d\d)(?:R2)?(?=\\|-20\d\d\b)")
 """After a number, up to a sign that ends the name: `19c/12c`, `2012\\PROD`, `2012-2022`. Without the space, `sql2012\\PROD` is a host."""
@@ -149,7 +150,9 @@ def _find_last_atom(text_atoms: Sequence[Atom], first: int) -> Atom | None:
         if letters_so_far not in names.beginnings:
             break
         following = _skip_edition(text_atoms[position + 1 : position + 5], names.between)
-        if following and following[0].text.partition(".")[0] in names.numbered.get(letters_so_far, ()):
+        numbers = names.numbered.get(letters_so_far, ())
+        is_half_year = bool(numbers) and [part.text for part in following[1:3]] == ["h", "2"]  # `Azure Local 23H2`
+        if following and (is_half_year or following[0].text.partition(".")[0] in numbers):
             last = following[0]
         elif letters_so_far in names.complete:
             last = text_atoms[position]
@@ -169,6 +172,8 @@ def _may_be_release(text: str, start: int, last: Atom) -> bool:
     if _REST_OF_VERSION.match(text, last.end):
         return True
     if "." not in last.text:
+        if _NODES.match(text, last.end) and squash_name(text[start : last.start]) in name_index().word_lists["host_names"]:
+            return False  # Unlike `ESXi 6 hosts`, `vSAN 6 nodes` counts them.
         word = _WORD.match(text, last.end)
         return word is None or not _SERIAL_NUMBER.match(word[0])
     first_two = ".".join(last.text.split(".")[:2])
@@ -259,7 +264,8 @@ def _list_names() -> _ProductNames:
         releases = (release for sense in series for release in (*names.releases[sense], *names.earlier_releases[sense]))
         numbered[head] = _list_first_numbers(releases)
     hypervisor_numbers = _list_first_numbers(str(release.value) for product in table("numbered_releases") for release in product.releases)
-    numbered |= {squash_name(suite): set(hypervisor_numbers) for suite in SUITE_VERSIONS.values()}
+    host_names = [*map(squash_name, SUITE_VERSIONS.values()), *filter(str.isalpha, names.word_lists["host_names"])]
+    numbered |= {name: set(hypervisor_numbers) for name in host_names}
     for role in table("system_roles"):
         numbered |= {squash_name(name): _list_first_numbers(role.releases_by_year) for name in role.names}  # `SSRS 2016`, `AD FS 2016`
 

@@ -2,6 +2,7 @@
 terms:
   azure-local: "(azure local|azure-stack hci [os])"
   guests: "(guest|{nodes.os.release=windows}|(file|print|dhcp)-server)"
+  any-guests: "(<guests>|{nodes.os.release=rhel}|{nodes.os.release=sles}|{nodes.os.release=ubuntu})"
   directly: "(directly|one node with <azure-local>|<azure-local> (host|node|machine|itself))"
   changing: "((upgrade|update|migrate) {names} [it] (from|to)|from [(release|version)] {number})"
   long: "([(over|more than|about)] ([{number}] year|(7|8|9|10|11|12|13|14|15|16|17|18|20|24|30|36) month) [and half])"
@@ -122,6 +123,9 @@ phrases:
     when: {any: [{workload.product: {present: true, none_of: [hyper-v, file-server, print-server, dhcp-server, other]}}, {nodes.os.release: {family: [rhel, sles, ubuntu]}}]}
     unless: [<directly>]
     sets: {nodes.hypervisor: azure-local}
+  - {say: ["<azure-local> [version] 22 h 2"], near: ["{=<any-guests>}"], unless: [<directly>, <changing>, <witness>], sets: {nodes.hypervisor: azure-local, nodes.hypervisor_version: 22H2}}
+  - {say: ["<azure-local> [version] 23 h 2"], near: ["{=<any-guests>}"], unless: [<directly>, <changing>, <witness>], sets: {nodes.hypervisor: azure-local, nodes.hypervisor_version: 23H2}}
+  - {say: ["<azure-local> [version] 24 h 2"], near: ["{=<any-guests>}"], unless: [<directly>, <changing>, <witness>], sets: {nodes.hypervisor: azure-local, nodes.hypervisor_version: 24H2}}
   - {say: ["{=<azure-local>} nested {!(resiliency|mirror|two-way|parity)}", "nested {=<azure-local>}"], sets: {nodes.virtual: true}}
   - {say: [<vm>], when: {nodes.os.release: azure-local}, unless: [nested, "(in|inside) <vm>", guest cluster], sets: {}}
   - {say: [disaggregated], when: {nodes.os.release: azure-local}, unless: [s2d, storage spaces direct], sets: {cluster.storage_spaces_direct: false}}

@@ -6,7 +6,7 @@ terms:
   on-hyper-v: "(on|in|under|auf|unter) [{number}] [<release>] hyper-v"
   guest-cluster: "(guest {names} [failover] cluster|vhd-set|vhds!|(shared|share) vhdx|in-guest|cluster (of|from|out of) [{number}] {names} <vm>|node are {names} (<vm>|virtual))"
   role-in-guests: "((file-server|sofs|dhcp|print-server {!~ [highly available] <vm>}) ... <on-hyper-v>|(in|of|inside|as|on) [{number}] hyper-v [<release>] <vm>)"
-  system-in-guests: "(<release> [guest] [<vm>]|cluster [<vm>]|wsfc|node {!in hyper-v cluster}|s2d|direct|virtualized!) [,] [(run|supported|as <vm>|in <vm>)] <on-hyper-v>"
+  system-in-guests: "(<release> [guest] [<vm>]|cluster [<vm>]|wsfc|node {!in hyper-v cluster}|s2d|direct|virtualized!) [,] [(run|supported|[(as|in)] [a] <vm>)] <on-hyper-v>"
   guests-beside-hosts: "(<release> ... <release> <vm>|<release> <vm> ... <release>|on hyper-v ... (inside|s2d in|direct in|cluster in) {names} <vm>)"
   in-guests: "(<application>|<guest-cluster>|<role-in-guests>|<system-in-guests>|<guests-beside-hosts>)"
   beside-hosts: "(<application>|<release> ... <release>)"
