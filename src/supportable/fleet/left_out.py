@@ -1,6 +1,6 @@
 """Records the parts of an inventory that were not checked, so that no report claims to cover the whole fleet.
 
-Such a part is a further sheet of a workbook, a further list in a JSON document, or the missing pages of an export from an API:
+Such a part is a further sheet of a workbook, a further list in a JSON document, unread software, or an export's missing pages:
 "Not checked: the export has 250 rows, of which 100 are here." `inventory/rows/unread_parts.py` finds the sheets and lists.
 """
 
@@ -12,6 +12,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from supportable.evidence.opening.stray_inventories import fleet_command
+from supportable.files.yaml_text import key_text
 from supportable.formatting.numbers import many, number
 from supportable.formatting.words import joined
 
@@ -19,7 +20,7 @@ _METADATA_KEY = "supportable.left_out"
 
 
 class LeftOut(NamedTuple):
-    """What was not checked, although it has or may have systems: further `sheet`s or `list`s by name, or the other `pages` of a list."""
+    """What was not checked: further `sheet`s or `list`s by name, the other `pages` of a list, or columns of `software`."""
 
     kind: str
     names: tuple[str, ...]
@@ -59,6 +60,17 @@ def leave_out(kind: str, path: Path, unread: Sequence[str], hidden: Sequence[str
         f"run `{fleet_command(f'{path}#{unread[0]}')}`, or name the {kind} in a new upload."
     )
     return LeftOut(kind, tuple(unread), sentence)
+
+
+def leave_out_software(columns: Sequence[str]) -> LeftOut:
+    """Return the record for the columns that list software, but were not read as programs."""
+    sentence = (
+        f"Not checked: the list of software in {joined([f'`{name}`' for name in columns])}. "
+        "Export one row for each machine and program, as GLPI, Wazuh, osquery, Defender and Intune can, or one program on each line "
+        "of a cell. In a mapping, write `PROGRAMS: {names: products, with: VERSIONS, installed: true}` with your headers, "
+        f"or accept the gap with `{key_text(columns[0])}: ignored`."
+    )
+    return LeftOut("software", tuple(columns), sentence)
 
 
 def list_missing_pages(pages: Sequence[ExportPage]) -> Iterator[LeftOut]:

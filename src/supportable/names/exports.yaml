@@ -26,6 +26,12 @@ parts:
     publisher|herausgeber|(e|é)diteur|(package|software|program)(vendor|manufacturer|provider)
   # The name of the programs that GLPI's agent has found, under `Software - Name`.
   installed software: (software|logiciels)(name|nom)
+  # The header or JSON key of a list of software. osquery's logs have their rows under `snapshot`, `columns` or `diffResults`.
+  list of software: >-
+    (ansible_?)?(installed_?|installierte)?(softwares?|packages|pkgs|rpms|programs|programme|applications|apps|logiciels|pakete)_?
+    (installed|installes|names?|nom|list|inventory)?|snapshot|columns|diffresults
+  # What precedes "version" in a list with one row for each machine and program.
+  listed program: (columns|display|packages?|pkg|softwares?|program|app|application|product)?
   # The words around an application's name, above a column that says whether a machine has it.
   presence: is|has|runs|service|present|installed|detected|found|running|discover(y|ed)|instances?|count
   # Parts of the names that people give to clusters of hosts.
@@ -113,6 +119,8 @@ retired: [
 # Operating systems of desktops, which no pack covers. `name` must be a non-empty string of `other_systems` in the base pack.
 desktops:
   - {name: Windows desktop, pattern: '(?i)\bwin(dows)?[ _-]?(xp|vista|7|8(\.1)?|1[01](?!\.0)|nt workstation)(?![\d])'}
+  # The builds that endoflife.date has for Windows 10 and 11, but not for Windows Server.
+  - {name: Windows desktop, pattern: '(?i)^windows 10\.0\.(1904[345]|22000|22621|22631|26200|26300|28000)\b'}
   - {name: macOS desktop, pattern: '(?i)\bmac ?os'}
 
 # Words that are no passwords where they stand in an inventory, as regular expressions that ignore letter case.

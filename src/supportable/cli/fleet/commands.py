@@ -214,6 +214,8 @@ def _note_left_out(parts: Sequence[LeftOut], options: argparse.Namespace) -> Non
     for kind in dict.fromkeys(part.kind for part in parts):
         if kind == "pages":
             print_note("A missing page fails `--fail-on unknown`.")
+        elif kind == "software":
+            print_note("A list of software that was not read fails `--fail-on unknown`.")
         else:
             print_note(f"A {kind} that was not checked fails `--fail-on unknown`. To choose one {kind}, write `FILE#{kind.upper()}`.")
 

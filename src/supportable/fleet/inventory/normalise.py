@@ -23,7 +23,8 @@ from supportable.fleet.inventory.rows import unread_parts
 from supportable.fleet.inventory.rows.grouping import batches_of_deployments, batches_of_nodes
 from supportable.fleet.inventory.rows.lost_rows import locate_cells, name_lost_rows
 from supportable.fleet.inventory.rows.mapped_rows import MappedRows
-from supportable.fleet.left_out import list_missing_pages
+from supportable.fleet.inventory.rows.unread_software import list_unread_columns
+from supportable.fleet.left_out import leave_out_software, list_missing_pages
 from supportable.fleet.rows import normal_form
 from supportable.formatting.words import joined, shortened
 from supportable.products.catalogue import find_release, is_appliance
@@ -54,12 +55,15 @@ class MappedFleet(MappedRows):
             yield from self._count_lost_rows()
 
     def _record_left_out(self) -> None:
-        """Record the missing pages of an export, and its unread sheets and lists.
+        """Record the missing pages of an export, and its unread software, sheets and lists.
 
         A user who named the sheet to read knows that there are others, so those are only mentioned, and do not count as left out.
         """
         tally, pages = self.tally, self.inventory.pages
         missing = list(list_missing_pages(pages))
+        unread_columns = list_unread_columns(self.inventory, self.mapping, repeats_machines=tally.rows > tally.deployments)
+        if software := sorted(tally.unread_software.union(unread_columns)):
+            missing.append(leave_out_software(software))
         others = [*unread_parts.list_unread_sheets(tally.sheets_read), *unread_parts.list_unread_lists(pages)]
         user_chose_sheet = self.inventory.names_sheet or (self.mapping.sheet and not self.mapping.is_proposed)
         tally.left_out = missing if user_chose_sheet else [*missing, *others]

@@ -128,6 +128,8 @@ class InventoryTally:
         self.nameless_versions: dict[str, str] = {}
         """The columns with versions of an unnamed product, each with the name table that would read them."""
         self.ignored_columns: list[str] = []
+        self.unread_software: set[str] = set()
+        """The columns in which a cell has a list of software that was not read as one."""
         self.release_sets: set[str] = set()
         """The entries of `|doubts` for cells that name several releases by their numbers."""
         self.in_house: Counter[str] = Counter()

@@ -23,6 +23,7 @@ from supportable.fleet.inventory.columns.field_columns import ColumnProfile
 from supportable.fleet.inventory.columns.header_roles import ColumnsByRole
 from supportable.fleet.inventory.columns.key_columns import SampleRow
 from supportable.fleet.inventory.mapping import cell_values
+from supportable.fleet.inventory.mapping.known_exports import read_windows_version
 from supportable.names import name_of
 from supportable.names.short_releases import KERNEL
 
@@ -200,7 +201,7 @@ def _best_strategy(role: str, roles: ColumnsByRole, rows: Sequence[SampleRow], h
     # A text counts as recognised if it gives one of these fields.
     targets = value_roles.table_of_role(role).targets
     main_fields = set(targets if role == "platform" else targets[:1])
-    best, best_score = None, (-1, 0, 0)
+    best, best_score = None, (-1, 0, 0, False)
     for candidate in _list_candidates(role, roles, headers, rows):
         texts = _read_texts(role, candidate, rows)
         recognised = [(count, meaning) for _, count, meaning in texts if not main_fields.isdisjoint(meaning)]
@@ -212,7 +213,9 @@ def _best_strategy(role: str, roles: ColumnsByRole, rows: Sequence[SampleRow], h
         # The architecture at the end of a kernel's version is no reason to append that version.
         fact_count = sum(count * len(meaning.keys() - {"nodes.os.architecture"}) for count, meaning in recognised)
         weight = 2 if has_matching_header else 1
-        score = (weight * rows_with_release, weight * rows_recognised, fact_count)
+        # `Windows 10.0.26100.1` may be a server or a desktop, but unlike `Windows` it can be explained in the mapping.
+        has_builds = not rows_with_release and any(read_windows_version(text) for text, _, _ in texts)
+        score = (weight * rows_with_release, weight * rows_recognised, fact_count, has_builds)
         if score > best_score:
             best = candidate._replace(unrecognised=_count_unrecognised(role, texts, main_fields), release_rows=rows_with_release)
             best_score = score

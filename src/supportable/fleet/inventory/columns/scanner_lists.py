@@ -79,8 +79,8 @@ def _test_program_column(name: str, host: str, roles: ColumnsByRole, rows: Seque
     versions = version_columns(list(rows[0]))
     if has_several:
         # That of the operating system is the same in all rows of a machine.
-        versions = [column for column in versions if _differs_on_machines(column, host, rows)]
-    has_publishers = any(_differs_on_machines(column, host, rows) for column in roles.get("publisher", ()))
+        versions = [column for column in versions if differs_on_machines(column, host, rows)]
+    has_publishers = any(differs_on_machines(column, host, rows) for column in roles.get("publisher", ()))
     if name not in roles.get("program", ()):
         # People write `Server,Application` too, and list only what runs.
         return ProgramColumn(name, host, is_certain=True) if has_publishers and versions else None
@@ -102,7 +102,7 @@ def _has_several_systems(name: str, host: str, roles: ColumnsByRole, rows: Seque
         # These only seem to name operating systems: the vendor `CentOS`, and a `Caption` that repeats the program's name.
         repeats_name = all(row[column] == row[name] for row in rows)
         if not repeats_name and column not in roles.get("publisher", ()):
-            return _differs_on_machines(column, host, rows)
+            return differs_on_machines(column, host, rows)
     return False
 
 
@@ -112,13 +112,13 @@ def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, ro
     details = tool_list.details if tool_list else ()
     marked = []
     for profile in profiles:
-        describes_programs = profile.name in details or (bool(profile.values) and _differs_on_machines(profile.name, programs.host, rows))
+        describes_programs = profile.name in details or (bool(profile.values) and differs_on_machines(profile.name, programs.host, rows))
         profile = profile._replace(lists_installed=profile.name == programs.name, has_programs=profile.name == programs.host)
         marked.append(profile._replace(describes_programs=describes_programs))
     return marked
 
 
-def _differs_on_machines(column: str, host: str, rows: Sequence[SampleRow]) -> bool:
+def differs_on_machines(column: str, host: str, rows: Sequence[SampleRow]) -> bool:
     """Whether a column has different cells in the rows of one machine, and not only for a few machines, such as one that was upgraded."""
     cells: dict[str | None, list[str | None]] = {}
     for row in rows:

@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from supportable.facts.catalogue import per_catalogue
+from supportable.policy.tables.exports import exports
 from supportable.policy.tables.products import systems_without_policy
 from supportable.products.catalogue import find_listed_product, is_appliance
 
@@ -43,3 +44,12 @@ def uncovered_system(text: str) -> str | None:
     named = next((word for word in words if re.search(rf"(?i)\b{re.escape(word)}(?![a-z])", text)), None)
     # The table of programs may have its dates.
     return None if named is None or find_listed_product(text) or is_appliance(text) else named
+
+
+def read_windows_version(text: str) -> tuple[str, int] | None:
+    """Return the version and the build number if a text has nothing else: `("6.3", 9600)` for `Windows 6.3.9600`."""
+    for export in exports():
+        match = export.version_cells.fullmatch(text) if export.version_cells else None
+        if match and (match[2] or "").isdecimal():
+            return match[1], int(match[2])
+    return None

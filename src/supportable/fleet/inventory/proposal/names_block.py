@@ -21,7 +21,7 @@ from supportable.fleet.inventory.columns.shown_cells import ShowCell
 from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE, read_as_role
 from supportable.fleet.inventory.mapping.cell_values import is_placeholder, read_host
 from supportable.fleet.inventory.mapping.installed_software import has_dates
-from supportable.fleet.inventory.mapping.known_exports import find_desktop, uncovered_system
+from supportable.fleet.inventory.mapping.known_exports import find_desktop, read_windows_version, uncovered_system
 from supportable.fleet.inventory.proposal.column_lines import EMPTY_CELL, ColumnLine
 from supportable.fleet.inventory.proposal.draft import NAMES_LISTED, MappingDraft
 from supportable.fleet.inventory.report import is_shown
@@ -117,7 +117,7 @@ def _guess_server_releases(texts: Iterable[str]) -> dict[str, str]:
     for text in texts:
         if find_desktop(text):
             return {}
-        if version_and_build := _version_in(text):
+        if version_and_build := read_windows_version(text):
             version, build = version_and_build
             builds = {number: release for number, (full, release) in server_builds().items() if full.startswith(f"{version}.")}
             if len(builds) > 1 and build not in builds:
@@ -131,12 +131,3 @@ def _guess_server_releases(texts: Iterable[str]) -> dict[str, str]:
     if not names_a_server:
         return {}
     return {text: name for text, name in release_by_text.items() if name}
-
-
-def _version_in(text: str) -> tuple[str, int] | None:
-    """Return the version and the build number if a text has nothing else: `("6.3", 9600)` for `Windows 6.3.9600`."""
-    for export in exports():
-        match = export.version_cells.fullmatch(text) if export.version_cells else None
-        if match and (match[2] or "").isdecimal():
-            return match[1], int(match[2])
-    return None

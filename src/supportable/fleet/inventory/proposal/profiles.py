@@ -111,7 +111,7 @@ def _find_programs_of_tool(inventory: Inventory, profiles: Sequence[ColumnProfil
     tool_list = find_tool_list([profile.name for profile in profiles])
     if tool_list is None:
         return None
-    if tool_list.machine is None:
+    if tool_list.machine is None or not any(profile.values for profile in profiles if profile.name == tool_list.machine):
         hint = "export it with the names of the machines, or add them in a column `hostname`"
         raise InventoryError(
             f"`{tool_list.program}` has installed programs, but no column names their machines", Place(inventory.where), hint
@@ -172,6 +172,14 @@ def count_machines_with_releases(inventory: Inventory) -> tuple[int, int]:
         distinct_rows = list({tuple(row[column] for column in columns): row for row in rows}.values())
     strategies = name_columns.choose_strategies(roles, distinct_rows, [profile.name for profile in profiles])
     return max((strategy.release_rows for strategy in strategies.values()), default=0), len(rows) - len(distinct_rows)
+
+
+def lists_programs(inventory: Inventory) -> bool:
+    """Whether an inventory certainly has a row for each machine and installed program."""
+    profiles = profile_columns(inventory)
+    roles = roles_from_profiles(profiles)
+    programs = find_program_column(roles, _sample_rows(inventory, profiles, roles))
+    return bool(find_tool_list(list(inventory.columns())) or (programs and programs.is_certain))
 
 
 def _sample_rows(inventory: Inventory, profiles: Sequence[ColumnProfile], roles: ColumnsByRole) -> Sequence[SampleRow]:

@@ -37,6 +37,7 @@ from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.mentioned_releases import find_role, holds_names, may_hold_software, search_cell
 from supportable.fleet.inventory.rows.misleading_rows import list_exact_texts
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
+from supportable.fleet.inventory.rows.unread_software import has_unread_list
 from supportable.fleet.rows.normal_form import INVENTORY, program_mark
 from supportable.products.applications import read_application
 from supportable.products.catalogue import Kind, repeats_facts
@@ -100,6 +101,10 @@ class ReleaseSearch:
         texts_by_header = dict(self._list_columns(cells, table))
         if not texts_by_header:
             return
+        mapped_by_name = {resolve_column(column.name, texts_by_header): column for column in self._software_columns}
+        for name, texts in texts_by_header.items():
+            if has_unread_list(name, texts, mapped_by_name.get(name)):
+                self._tally.unread_software.add(name)
         # One call for all columns compiles each expression only once.
         every_cell = pyarrow.concat_arrays([column.cast(pyarrow.large_string()) for column in texts_by_header.values()])
         is_candidate = reduce(pc.or_, (pc.match_substring_regex(every_cell, test) for test in (*write_release_filters(), _VERSION_IN_JSON)))

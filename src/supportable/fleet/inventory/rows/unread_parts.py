@@ -15,7 +15,7 @@ from supportable.fleet.inventory.columns.value_roles import TABLE_BY_ROLE
 from supportable.fleet.inventory.formats.opening import Inventory, open_inventory
 from supportable.fleet.inventory.formats.workbooks import list_hidden_sheets, list_other_sheets
 from supportable.fleet.inventory.mapping.model import ROW_NUMBER, InventoryMapping
-from supportable.fleet.inventory.proposal.profiles import count_machines_with_releases, read_first_rows
+from supportable.fleet.inventory.proposal.profiles import count_machines_with_releases, lists_programs, read_first_rows
 from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.program_marks import ProgramMarks
 from supportable.fleet.inventory.rows.release_search import ReleaseSearch
@@ -63,7 +63,7 @@ def _holds_releases(path: Path, part: str) -> bool:
                 return True
             # The name and the version of a system may stand far apart.
             machines, _ = count_machines_with_releases(inventory)
-            return machines > 0
+            return machines > 0 or lists_programs(inventory)
     except InventoryError:
         return False  # A cover page is no table.
 
