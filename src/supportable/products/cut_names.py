@@ -4,6 +4,7 @@ from functools import lru_cache
 from itertools import dropwhile
 
 from supportable.products.catalogue import find_product, load_table
+from supportable.products.matching.pack_releases import locate_releases
 from supportable.program_dates.names import parse_name
 from supportable.program_dates.table import ProgramTable, Words
 
@@ -11,13 +12,13 @@ _NAME_WORDS_MAX = 6
 
 
 def may_begin_dated_name(name: str) -> bool:
-    """Return whether its whole words begin such a product's name, or begin with one.
+    """Return whether it names a pack's release, or its whole words begin a product's name, or begin with one.
 
     >>> [may_begin_dated_name(name) for name in ("Microsoft SQL Server 2012 N...", "Eclipse Tem…", "Microsoft Visual C++ 2015 x...")]
     [True, True, False]
     """
     whole_words = name.split()[:-1] if name.endswith(("...", "…")) else name.split()
-    if any(find_product(" ".join(whole_words[:count])) for count in range(1, _NAME_WORDS_MAX)):
+    if any(locate_releases(name)) or any(find_product(" ".join(whole_words[:count])) for count in range(1, _NAME_WORDS_MAX)):
         return True
     words = parse_name(" ".join(whole_words[:_NAME_WORDS_MAX])).words
     return any(_may_begin(words, *names) for names in _list_names(load_table()))

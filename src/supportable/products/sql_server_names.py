@@ -3,7 +3,7 @@
 import re
 
 PATCH_LEVEL = re.compile(r"(?P<major>[0-9]{1,2})\.(?P<r2>5?)(?P<service_pack>[0-9])\.(?P<build>[0-9]{1,5}\.[0-9]{1,5})")
-_NAME = re.compile(r"(?i)sql ?server|\bms ?sql")
+_NAME = re.compile(r"(?i)sql[ _]?server|\bms ?sql")
 _SERVICES = re.compile(r"(?i) (database engine|reporting|analysis|integration) services")
 """Windows lists the servers with these words. They all have one life cycle."""
 _SETUP_BUILD = re.compile(r"\b1[0-3](?:\.[0-9]+){3}\b")

@@ -52,11 +52,14 @@ class PlacedProgram(NamedTuple):
 def place_applications(programs: Iterable[Program], stated: Deployment) -> Iterator[PlacedProgram]:
     """Yield each release that a pack knows once, on its nodes. The order does not depend on the input's."""
     records_by_release: dict[frozenset[object], list[Program]] = {}
-    for program in programs:
-        facts = _read_release(program)
-        is_the_main_one = facts.items() <= stated.values.items()
-        if not is_the_main_one:
-            records_by_release.setdefault(frozenset(facts.items()), []).append(program)
+    releases = {program: frozenset(_read_release(program).items()) for program in programs}
+    on_nodes = {(program.node, facts) for program, facts in releases.items()}
+    for program, facts in releases.items():
+        is_the_main_one = facts <= stated.values.items()
+        # Windows lists one server as `Microsoft SQL Server 2016 (64-bit)`, and again with its build.
+        is_repeated = program.presence is Presence.INSTALLED and any(node == program.node and facts < more for node, more in on_nodes)
+        if not is_the_main_one and not is_repeated:
+            records_by_release.setdefault(facts, []).append(program)
 
     for records in sorted(records_by_release.values(), key=lambda records: order_application(_read_release(records[0]), design={})):
         program, nodes = choose_surest(records), list_nodes(records, stated)

@@ -17,7 +17,7 @@ from typing import NamedTuple
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, ConditionalObservation
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import CLUSTER_SOFTWARE, WORKLOAD_PRODUCT
+from supportable.facts.field_names import CLUSTER_SOFTWARE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 
 _Application = frozenset[object]
 """One application, as the products that it may be. The resource agent `ocf:heartbeat:mysql` shows one that is MySQL or MariaDB."""
@@ -36,7 +36,9 @@ def with_fitting_hints(records: EvidenceRecords) -> EvidenceRecords:
         return records
     signs = records.about(WORKLOAD_PRODUCT, ConditionalObservation)
     observed_products = frozenset(records.values_of(WORKLOAD_PRODUCT))
-    applications = _choose_applications(signs, observed_products)
+    # If only packages show an application, none of several releases on one machine is it. Each is an installed program.
+    is_undecided = all(sign.rank == INSTALLED for sign in signs) and _has_releases_side_by_side(records)
+    applications = _choose_applications([] if is_undecided else signs, observed_products)
     possible_products = observed_products.union(*applications)
 
     # One application that is "MySQL or MariaDB" leaves the product open: to observe both would look like a contradiction.
@@ -74,6 +76,12 @@ def _choose_applications(signs: Sequence[ConditionalObservation], observed_produ
     for application in candidates - {_NO_APPLICATION}:
         chosen.add(_narrow(application, unambiguous) or _narrow(application, installed) or application)
     return chosen
+
+
+def _has_releases_side_by_side(records: EvidenceRecords) -> bool:
+    hints = records.about(WORKLOAD_RELEASE, ConditionalObservation)
+    releases = {(hint.source.file, hint.seen_on, hint.applications, hint.value) for hint in hints if hint.rank == INSTALLED}
+    return len(releases) > len({release[:-1] for release in releases})
 
 
 def _list_applications(signs: Sequence[ConditionalObservation], rank: int) -> set[_Application]:
