@@ -41,6 +41,8 @@ class EvidenceExtras(NamedTuple):
     mentioned: tuple[Observation, ...] = ()
     non_member_servers: tuple[Observation, ...] = ()
     keys: KeyNotes = KeyNotes()
+    printed_at: str | None = None
+    """The latest ISO time that a cluster's status in the files shows. It has no zone."""
 
 
 NO_EXTRAS = EvidenceExtras()

@@ -11,12 +11,13 @@ from types import SimpleNamespace
 import pytest
 from openpyxl import load_workbook
 
+from mail_server import MailServer
 from running_console import FENCING_OFF, MAIL, REUSE_WORKERS, consoles_time
 from supportable.serve.access.roles import Requester
 from supportable.serve.running.application import ROUTES
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database
-from team_server import Server, bundle, call_tool, token_of, until_judged
+from team_server import ACCESS, Server, bundle, call_tool, token_of, until_judged
 
 pytestmark = pytest.mark.system("tries every route with every role")
 
@@ -293,6 +294,42 @@ def test_after_a_change_of_owner_the_old_one_sees_nothing_new(team):
     assert [request_key for request_key, reply in before.items() if after[request_key] != reply] == []
     assert "sold1" in after["/changes {}"][1] and "sold1" not in after["/access {}"][1]
     assert [key for key, reply in after.items() if re.search(f'href="/(systems/{system}|deployments/{sold})', str(reply))] == []
+
+
+def test_a_handed_over_system_and_its_copy_reach_no_other_owner(tmp_path):
+    """Neither by mail, nor on a page, nor in the reply to a node: that is the same whether or not another owner has the node."""
+    recipients = "[{mail: all@example.com}, {mail: contoso@example.com, owners: [Contoso]}, {mail: zeta@example.com, owners: [Zeta]}]"
+    with MailServer() as smtp:
+        notifications = (
+            f"notifications: {{settle_hours: 0, mail: {smtp.settings}, recipients: {recipients}, personal_domains: [example.com]}}"
+        )
+        config = f"sign_in: {{proxy: {{secret_file: secret}}}}{ACCESS}{notifications}"
+        with Server(tmp_path / "data", config=config, before=REUSE_WORKERS) as server:
+            ada, contoso, zeta = (server.person(group, group) for group in ("administrators", "contoso-engineers", "zeta-engineers"))
+            for person in (ada, contoso, zeta):
+                person.headers["x-forwarded-email"] = f"{person.headers['x-forwarded-user']}@example.com"
+                person.get("/access")
+            everybody, enrolling = server.program(ada, "write"), server.program(contoso, "enrol")
+            bought = server.program(ada, "send", deployment="bought", owner="Fabrikam")
+            bought.post("/api/v1/reports", content=bundle("old1", ("old1", "old2"), fencing=False)).raise_for_status()
+            smtp.wait_for(1)
+            everybody.patch(f"{API}/deployments/bought", json={"owner": "Zeta"}).raise_for_status()
+            smtp.wait_for(2)
+            paths = ("/", "/duplicates", "/owners", "/changes", "/deployments/bought")
+            before = [re.sub(r'name="once" value="\w+"', "", zeta.get(path).text) for path in paths]
+
+            replies = [
+                enrolling.post("/api/v1/enrolments", content=bundle(f"{name}1", (f"{name}1", f"{name}2"))) for name in ("old", "new")
+            ]
+            mails = smtp.wait_for(4)
+
+            assert [re.sub(r'name="once" value="\w+"', "", zeta.get(path).text) for path in paths] == before
+            assert not re.search("Zeta|bought|possible duplicate", "".join(contoso.get(path).text for path in paths[:-1]))
+            assert "bought" in ada.get("/duplicates").text
+    known, unknown = (re.sub(r"sup_[\w-]+", "", reply.raise_for_status().text) for reply in replies)
+    assert known == unknown.replace("new", "old")
+    assert [to.removesuffix("@example.com") for mail in mails for to in mail.to] == ["all", "zeta", "all", "administrators"]
+    assert "Fabrikam" not in mails[1].text and "two owners" in mails[2].subject
 
 
 def test_a_case_follows_the_owner_of_its_deployment(team):

@@ -66,6 +66,7 @@ def test_tokens_work_after_a_restore_if_it_says_so(kind, request, command, tmp_p
         tokens |= {"send": token_of(bo, "send", deployment="solo"), "enrol": token_of(eva, "enrol", owner="Zeta")}
         enrolled = client(team, tokens["enrol"]).post(sending.ENROLMENT_PATH, content=bundle("duo1", ("duo1", "duo2"))).json()
         tokens["duo1"] = enrolled["token"]
+        client(team, tokens["send"]).post(sending.PATH, content=bundle("solo1", ("solo1", "solo2"))).raise_for_status()
         revoke(team, tokens["revoked before"])
         assert command("serve", "backup", backup, *team.data_options).returncode == 0
         revoke(team, tokens["revoked later"])
@@ -84,6 +85,7 @@ def test_tokens_work_after_a_restore_if_it_says_so(kind, request, command, tmp_p
         assert statuses(team, tokens) == dict.fromkeys(tokens, 401) | {"duo1": 200}
     assert (names_listed(restored), names_listed(left_out)) == ({node}, others)
     assert "revoked since the backup works again" in restored
+    assert "these nodes can no longer report: solo1 of solo." in left_out
     assert "--with-tokens" in left_out and "revoked since the backup would work again" in left_out
 
     (restored,), team = restore("all", "--with-tokens")

@@ -166,7 +166,10 @@ def _describe_tokens(tokens: Sequence[SavedToken], *, with_tokens: bool, is_chec
         heading = f"A restore leaves out {which}:" if is_check else f"Did not restore {which}:"
         how = "add --with-tokens" if is_check else "restore again with --with-tokens, into an empty folder or database"
         lines += ["", heading, *map(_token_line, left_out)]
+        if stopped := dict.fromkeys(f"{node} of {token.limited_to}" for token in left_out for node in token.shared_by):
+            lines.append(printable(f"Without them, these nodes can no longer report: {', '.join(stopped)}."))
         lines += [f"Create new ones, or {how}.", "With that option, any that was revoked since the backup would work again."]
+    lines.append("A node that enrolled after the backup must enrol again.")
     return "".join(f"{line}\n" for line in lines)
 
 

@@ -64,7 +64,7 @@ def combine_findings(files: FileRecords, default_name: str) -> CombinedEvidence:
     """Resolve what only all files together decide. `default_name` is the name to use if no deployment file sets one."""
     all_records = files.findings
     records, files_set_aside = _select_among_reports(all_records, files)
-    extras = EvidenceExtras(remarks=tuple(files.remarks), keys=files.keys)
+    extras = EvidenceExtras(remarks=tuple(files.remarks), keys=files.keys, printed_at=max(files.status_times, default=None))
     read, unread = files.read, files.unread
     if has_output(files):
         concluded, extras = _conclude_from_outputs(records, extras, list_written(read))

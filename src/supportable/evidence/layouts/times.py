@@ -26,6 +26,18 @@ _CLOCK = (
     r"(?P<hour>\d\d)(?P<rest>:\d\d:\d\d)(?:[.,]\d+)?(?: (?P<half>[APap][Mm])\b)?"
     r"(?: ?(?P<offset>Z\b|[+-]\d\d(?::?\d\d)?)| (?P<zone>[A-Z]{3,5})(?![\w:]))?"
 )
+_STATUS_TIME = re.compile(r'(?:Last updated: |<last_update time=")(.{1,40})')
+"""In Pacemaker's status, as text and as XML."""
+
+
+def list_status_times(text: str) -> list[str]:
+    """Return when each status of a cluster in a text was printed, by the node's clock and without a zone.
+
+    >>> list_status_times("  * Last updated: Tue Mar  5 14:30:00 2024 on web1")
+    ['2024-03-05T14:30:00']
+    """
+    times = [_read_time(day, line)[0] for line in _STATUS_TIME.findall(text) if (day := _read_day(line))]
+    return list(filter(None, times))
 
 
 def add_time(record: NodeReport, lines: Iterable[str]) -> NodeReport:

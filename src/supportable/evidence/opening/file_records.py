@@ -56,6 +56,7 @@ class FileRecords:
         self.written: dict[str, WrittenFile] = {}  # The deployment files.
         self.keys = KeyNotes()  # The notes on the keys of all deployment files.
         self.names: dict[str, list[OwnName]] = {}  # By file, the names in it, such as those of hosts.
+        self.status_times: list[str] = []  # When each status of a cluster was printed.
         self.inventories: list[str] = []  # The files that are tables of many systems.
         self.name: str | None = None  # The first name that a deployment file gave its deployment.
 
@@ -222,12 +223,14 @@ class FileRecords:
         if not result.reader_names or result.reader_names[0] in WHOLE_FILE_READERS:
             return
         # Imported lazily for fast startup: a deployment file needs none of it.
+        from supportable.evidence.layouts.times import list_status_times
         from supportable.evidence.node_reports.items import describe_item
         from supportable.evidence.node_reports.single_files import describe_file
         from supportable.evidence.opening.other_applications import find_other_applications
 
         self.found += find_other_applications(evidence, result.records)
         self.names[evidence.name] = names_in_output(evidence.text, groups)
+        self.status_times += list_status_times(evidence.text)
         self.items.append(describe_item(evidence.name, evidence.text, result))
         if record := describe_file(evidence, result):
             self.found.append(record)

@@ -9,18 +9,17 @@ from collections.abc import Collection
 from supportable.serve.access.roles import Requester
 from supportable.serve.access.visibility import sees_owner
 from supportable.serve.config import Settings
-from supportable.serve.storage import keys
+from supportable.serve.storage import keys, names
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
 
 
 def owners_in_use(database: Database, who: Requester) -> list[str]:
     """Return the owners of the systems that a sender may see."""
-    rows = database.rows("SELECT DISTINCT owner FROM answer_owners WHERE tenant = 'local' ORDER BY owner")
-    return [owner for (owner,) in rows if sees_owner(who, owner)]
+    return [owner for owner in names.count_by_owner(database) if sees_owner(who, owner)]
 
 
-def warning_for(owner: str, in_use: Collection[str]) -> str:
+def warning_for(owner: str, in_use: Collection[str], *, among: str = "system") -> str:
     """Return what is doubtful about the owner of a token, a role or a recipient, or an empty string.
 
     >>> warning_for("web", ["Web"])
@@ -30,8 +29,16 @@ def warning_for(owner: str, in_use: Collection[str]) -> str:
         return ""
     for other in in_use:
         if other.casefold() == owner.casefold():
-            return f"no system has the owner “{owner}”; did you mean “{other}”? Letter case matters."
-    return f"no system has the owner “{owner}”. Check the spelling, unless its systems are still to come."
+            return f"no {among} has the owner “{owner}”; did you mean “{other}”? Letter case matters."
+    return f"no {among} has the owner “{owner}”. Check the spelling, unless its systems are still to come."
+
+
+def warning_for_system(database: Database, who: Requester, settings: Settings, owner: str) -> str:
+    """Return what is doubtful about the owner that one system just got: no other system, role or recipient has it."""
+    recipients = settings.notifications.recipients if settings.notifications else ()
+    named = [name for entry in (*settings.grants, *recipients) for name in entry.owners or ()]
+    named += [name for name, count in names.count_by_owner(database).items() if name != owner or count > 1]
+    return warning_for(owner, [name for name in named if sees_owner(who, name)], among="other system, role or recipient")
 
 
 def all_warnings(database: Database, who: Requester, settings: Settings) -> list[str]:

@@ -25,7 +25,7 @@ from supportable.serve.sources.readings import SavedDeployment, system_id_of
 from supportable.serve.storage import selection
 from supportable.serve.storage.knowledge import check_size
 from supportable.serve.use_cases import deployments, intake, steps, support_calendar, system_sources, systems, waivers
-from supportable.serve.use_cases.deployments import ADDING_INPUTS, FEWER_NODES, MACHINE, NAME, OWNER, PROGRAMS, DeploymentStatus
+from supportable.serve.use_cases.deployments import ADDING_INPUTS, MERGING_INPUTS, NAME, OWNER, PROGRAMS, DeploymentStatus
 from supportable.serve.use_cases.fact_rows import fact_groups
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FACTS, FILES, PASTED
 from supportable.serve.use_cases.plan_options import PLAN_OPTIONS
@@ -273,7 +273,7 @@ ROUTES = (
     ),
     Route(f"POST {_DEPLOYMENT_PATH}/undo", undo_reading, (steps.STEP,), response="Deployment", status=201),
     Route(f"POST {_DEPLOYMENT_PATH}/waivers", add_waiver, (waivers.CLAUSE, *waivers.FORM), response="Deployment", status=201),
-    Route(f"POST {_DEPLOYMENT_PATH}/merge", merge_deployment, (steps.OTHER, MACHINE, FEWER_NODES), response="Deployment", status=201),
+    Route(f"POST {_DEPLOYMENT_PATH}/merge", merge_deployment, (steps.OTHER, *MERGING_INPUTS), response="Deployment", status=201),
     Route(f"GET {_DEPLOYMENT_PATH}/facts", list_facts, (_EARLIER,), response="FactList"),
     Route(f"GET {_DEPLOYMENT_PATH}/plan", get_plan, PLAN_OPTIONS, response="Plan", may_wait=True),
     Route(f"GET {_DEPLOYMENT_PATH}/timeline", get_timeline, response="Timeline", may_wait=True),

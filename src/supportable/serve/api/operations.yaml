@@ -20,7 +20,7 @@ update_deployment:
 add_reading:
   example: {field: nodes.hypervisor, value: VMware, item: web2}
   any_of: [files, pasted, facts, answers, name, field, programs]
-  refuses: {409: "The name is taken, or a complete list of nodes lacks a known one and `fewer_nodes` is not set."}
+  refuses: {409: "The name is taken, a complete list of nodes lacks a known one without `fewer_nodes`, or older output would replace a value without `older_files`."}
 undo_reading:
   example: {step: 2}
   refuses: {409: "The reading was already undone, or later ones have replaced all that it changed."}
@@ -29,7 +29,7 @@ add_waiver:
     {clause: article-2881341.fencing-enabled, reference: case 1234, approver: Support manager, reason: migration, granted: "2026-01-05", until: "2026-06-30"}
 merge_deployment:
   example: {other: example-2}
-  refuses: {409: "The other deployment has its own history, or it lacks a known node and `fewer_nodes` is not set."}
+  refuses: {409: "The other deployment has its own history, lacks a known node without `fewer_nodes`, or is older without `older_files`."}
 join_systems:
   example: {other: "b778f33637289ce45de1"}
   refuses: {409: "The two have different owners, or are already one system."}

@@ -103,6 +103,7 @@ SourceList:
     deployment: *maybe
     sources: {type: array, items: {$ref: "#SystemSource"}}
     lost_at: {type: [string, "null"], description: When it lost its last row or report.}
+    cut_off: {type: array, items: *text, description: The nodes that have reported and no longer have a token that works.}
     refused:
       type: array
       description: >-

@@ -12,7 +12,7 @@ from supportable.serve.api.replies import SYSTEM_PATH, reply
 from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import joined
 from supportable.serve.storage.answers import NO_OWNER
-from supportable.serve.use_cases import deployments, report_refusals, system_sources
+from supportable.serve.use_cases import deployments, node_reports, report_refusals, system_sources
 from supportable.serve.use_cases.system_sources import MOVE_PREFIX, OTHER, SPLIT_OTHER, SystemSource
 from supportable.serve.web.calls import Call, Route
 
@@ -49,6 +49,7 @@ def _reply_with_sources(call: Call, requested: str) -> Response:
     ]
     lost_at = joined.lost_at(call.database, system.deployment)
     about = {"system": system.id, "deployment": system.deployment or None, "refused": refusals, "lost_at": lost_at or None}
+    about["cut_off"] = node_reports.list_cut_off(call, system.deployment) if system.deployment else []
     return reply({**about, "sources": list(map(source_json, sources)), "matches": matches_json(call, system.id)})
 
 

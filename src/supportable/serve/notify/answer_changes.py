@@ -46,12 +46,17 @@ class Transition(NamedTuple):
     @property
     def change(self) -> tuple[str, str] | None:
         """How the answer changed, which is one of `ANSWER_CHANGE_KINDS`, and why; `None` if nothing that matters changed."""
-        return _find_news(self.before, self.after, self.day)
+        return (NEW, "") if self.is_only_handed_over else _find_news(self.before, self.after, self.day)
+
+    @property
+    def is_only_handed_over(self) -> bool:
+        """Whether it has problems that are news only to its new owner."""
+        return self.earlier_owner != self.owner and bool(self.after.problems) and _find_news(self.before, self.after, self.day) is None
 
     @property
     def is_bad_news(self) -> bool:
         """Whether the answer became worse, or the system arrived with a problem."""
-        if self.before is None:
+        if self.before is None or self.is_only_handed_over:
             return bool(self.after.problems)
         if self.change is None:
             return False
@@ -83,8 +88,8 @@ def change_event(database: Database, transition: Transition) -> Event | None:
     is_same_owner = transition.earlier_owner == transition.owner
     to_name = summaries.list_new_problems(before, after) if before and is_same_owner else after.problems
     disagreements = find_disagreements(database, transition.deployment, [field for problem in to_name for field in problem.fields])
-    if before is None:
-        summary = f"{after.label} (new system)"
+    if before is None or transition.is_only_handed_over:
+        summary = f"{after.label} (new {'system' if before is None else 'owner'})"
         lines = [*_problem_lines(after.problems), *_disagreement_lines(disagreements)]
         details |= {"change": NEW}
     elif not is_same_owner:
@@ -127,7 +132,8 @@ def _make_event(transition: Transition, summary: str, lines: Sequence[str], deta
         path=system_path(transition.system, transition.deployment),
         details={"status": transition.after.status, "cause": causes[-1].kind, "run": transition.run, **details},
         system=transition.system,
-        rank=ANSWER_CHANGE_KINDS.index(WORSE if transition.before is None else kind),
+        rank=ANSWER_CHANGE_KINDS.index(WORSE if kind == NEW else kind),
+        already_notified=transition.earlier_owner if transition.is_only_handed_over else "",
         is_bad_news=transition.is_bad_news,
         problems=transition.after.problems,
     )

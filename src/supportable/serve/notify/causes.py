@@ -25,6 +25,7 @@ class ChangeCause(NamedTuple):
     more_may_follow: bool = False
 
 
+NEW_OWNER = ChangeCause("owner", "a change of owner")
 _CAUSES = {
     FACTS: ChangeCause("evidence", "a new export of the fleet"),
     MAPPING: ChangeCause("mapping", "a changed mapping of the fleet"),

@@ -34,6 +34,7 @@ _TITLES = {
     events.NODE_MISSING: ("1 node has never reported", "{} nodes have never reported"),
     events.NODE_SILENT: ("1 node stopped reporting", "{} nodes stopped reporting"),
     events.NODE_REFUSED: ("1 report was refused", "{} reports were refused"),
+    events.NODE_DUPLICATED: ("1 node is listed under two owners", "{} nodes are listed under two owners"),
     events.SYSTEM_REMOVED: ("1 system with a problem is no longer listed", "{} systems with problems are no longer listed"),
     events.CASE_ASSIGNED: ("1 case was handed over", "{} cases were handed over"),
     events.CASE_LATE: ("1 case is late", "{} cases are late"),
@@ -44,6 +45,7 @@ _NEW_SYSTEMS = ("1 new system has a problem", "{} new systems have problems")
 _LIST_PATHS = {
     **dict.fromkeys((events.NODE_SILENT, events.NODE_MISSING, events.NODE_REFUSED), "/deployments"),
     **dict.fromkeys((events.IMPORT_FAILED, events.IMPORT_OVERDUE, events.SUPPORT_MOVED, events.SYSTEM_REMOVED), "/systems"),
+    events.NODE_DUPLICATED: "/duplicates",
     events.RISK_RETURNED: "/risks",
     events.TOKEN_EXPIRING: "/access",
 }

@@ -22,7 +22,7 @@ ANSWER_CHANGED, SUPPORT_ENDING, NODE_SILENT = "answer.changed", "support.ending"
 CASE_ASSIGNED, CASE_LATE, TOKEN_EXPIRING = "case.assigned", "case.late", "token.expiring"
 SUPPORT_MOVED, RISK_RETURNED, NODE_MISSING = "support.moved", "risk.returned", "node.missing"
 IMPORT_FAILED, IMPORT_OVERDUE = "import.failed", "import.overdue"
-SYSTEM_REMOVED, NODE_REFUSED = "system.removed", "node.refused"
+SYSTEM_REMOVED, NODE_REFUSED, NODE_DUPLICATED = "system.removed", "node.refused", "node.duplicated"
 KINDS = (
     ANSWER_CHANGED,
     RISK_RETURNED,
@@ -33,6 +33,7 @@ KINDS = (
     NODE_SILENT,
     NODE_MISSING,
     NODE_REFUSED,
+    NODE_DUPLICATED,
     SYSTEM_REMOVED,
     CASE_ASSIGNED,
     CASE_LATE,
@@ -48,7 +49,7 @@ class Event(NamedTuple):
     kind: str
     name: str
     owner: str
-    """The team or customer that the system belonged to at that moment; empty for a case that has no system."""
+    """The team or customer that the system belonged to at that moment; empty if only recipients of all owners may hear of it."""
     summary: str
     lines: tuple[str, ...]
     path: str

@@ -2,7 +2,7 @@
 
 An event is a piece of news, such as a changed answer. A *recipient* is an entry of the configuration, and its *target* a mail address or
 webhook. The events that one target gets are its *share*. They become one message for each kind of event, or a part of the weekly digest.
-Events about a support case or a token also go to the person who has it.
+Events about a support case or a token also go to the person who has it, and a node with two owners to the administrators.
 
 A recipient can be limited to the systems of some owners (teams or customers). It then gets an event only if the system was theirs when it
 happened, and still is when the message is written. Counts and links are made from those events alone.
@@ -14,7 +14,7 @@ from typing import NamedTuple
 
 from supportable.formatting.words import day_in_words
 from supportable.serve import clock
-from supportable.serve.access.people import by_name
+from supportable.serve.access.people import by_name, everybody
 from supportable.serve.access.roles import Requester
 from supportable.serve.access.visibility import sees_case, sees_owner
 from supportable.serve.config import Settings
@@ -197,6 +197,10 @@ def _personal_shares(database: Database, settings: Settings, ready: Sequence[Sto
     for stored in ready:
         if stored.event.person:
             by_person.setdefault(stored.event.person.casefold(), []).append(stored)
+    if copies := [stored for stored in ready if stored.event.kind == events.NODE_DUPLICATED]:
+        for person in everybody(database):
+            if person.who(settings).can("manage"):
+                by_person.setdefault(person.name.casefold(), []).extend(copies)
     for name, personal in by_person.items():
         account = by_name(database, settings, name)
         if account is None:

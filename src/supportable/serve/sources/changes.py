@@ -30,6 +30,7 @@ _StateParts = dict[tuple[Any, ...], Any]
 
     ("name",)                          the deployment's name
     ("chosen main",)                   the program that somebody made the main application
+    ("printed at",)                    the time of the newest uploaded status
     ("fact", field)                    a fact of the whole cluster
     ("listing", listing)               a list such as "nodes", without its items
     ("item", listing, item)            True: the list has this item
@@ -221,7 +222,7 @@ def revert_step(now: StoredEvidence, *, before: StoredEvidence, after: StoredEvi
 def _split_into_parts(evidence: StoredEvidence) -> _StateParts:
     reading, deployment = evidence.reading, evidence.reading.deployment
     state: _StateParts = {("name",): deployment.name, **{("fact", field): fact for field, fact in deployment.facts.items()}}
-    state[("chosen main",)] = evidence.chosen_main
+    state |= {("chosen main",): evidence.chosen_main, ("printed at",): evidence.printed_at}
     for name, listing in deployment.listings.items():
         state["listing", name] = listing._replace(items=())
         for item in listing.items:
@@ -267,8 +268,8 @@ def _join_parts(state: _StateParts, template: StoredEvidence) -> StoredEvidence:
     reading = template.reading._replace(
         deployment=rebuilt, read=members("read"), unread=members("unread"), waivers=waivers, silent=members("silent")
     )
-    unknown, chosen_main = members("nobody_knows"), state.get(("chosen main",))
-    return template._replace(reading=reading, marked_unknown=unknown, overruled=members("overruled"), chosen_main=chosen_main)
+    template = template._replace(chosen_main=state.get(("chosen main",)), printed_at=state.get(("printed at",)))
+    return template._replace(reading=reading, marked_unknown=members("nobody_knows"), overruled=members("overruled"))
 
 
 def derive_again(deployment: Deployment) -> Deployment:

@@ -13,7 +13,7 @@ from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.names import CLUSTER, NODE, NamedSystem
+from supportable.serve.storage.names import CLUSTER, NODE, NamedSystem, ReportingNode
 
 
 class JoinOffer(NamedTuple):
@@ -120,8 +120,33 @@ def _casefold_all(texts: Iterable[str]) -> set[str]:
     return {text.casefold() for text in texts}
 
 
+def list_copies(database: Database, reporter: ReportingNode) -> Iterator[tuple[NamedSystem, JoinOffer]]:
+    """Yield a node's system with each system of another owner that is certainly the same, as after it enrolled with a wrong token."""
+    system = names.with_id(database, system_id_of(reporter.deployment))
+    if system is None:
+        return
+    apart = joined.kept_apart_from(database, system.id)
+    for other in names.find_systems(database, NODE, [reporter.node]):
+        if other.owner == system.owner or other.id in apart or joined.of_system(database, other.id):
+            continue
+        similarity = compare_identities(system.identity, other.identity)
+        if similarity and similarity.certain:
+            yield system, JoinOffer(other, similarity.why)
+
+
+def list_pairs_across_owners(database: Database, is_visible: Callable[[str], bool]) -> list[tuple[NamedSystem, JoinOffer]]:
+    """Return each pair of such copies once, if both are visible. One without an owner is an ordinary offer."""
+    pairs: dict[frozenset[str], tuple[NamedSystem, JoinOffer]] = {}
+    for reporter in names.list_nodes_with_several_owners(database):
+        for system, offer in list_copies(database, reporter):
+            if is_visible(system.owner) and is_visible(offer.system.owner) and not can_be_joined(system, offer.system):
+                pairs.setdefault(frozenset((system.id, offer.system.id)), (system, offer))
+    return list(pairs.values())
+
+
 def list_duplicates(database: Database, is_visible: Callable[[str], bool]) -> Iterator[tuple[NamedSystem, JoinOffer]]:
-    """Yield each pair of listed systems that is offered for joining, once."""
+    """Yield each pair of listed systems that is probably one cluster, once: first those of two owners, then those that can be joined."""
+    yield from list_pairs_across_owners(database, is_visible)
     seen_ids = set()
     for system in names.sharing_a_name(database):
         if is_visible(system.owner):

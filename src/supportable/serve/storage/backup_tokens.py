@@ -19,7 +19,10 @@ TOKENS = "tokens.sqlite"
 
 
 class SavedToken(NamedTuple):
-    """A token in a backup. `limited_to` is its deployment or owner, if it has one, and `node` the node that got it by enrolling."""
+    """A token in a backup. `limited_to` is its deployment or owner, if it has one, and `node` the node that got it by enrolling.
+
+    `shared_by` are the nodes that report to its deployment without a token of their own.
+    """
 
     name: str
     may: str
@@ -27,6 +30,7 @@ class SavedToken(NamedTuple):
     person: str
     ends_at: str
     node: str
+    shared_by: tuple[str, ...]
 
 
 def set_tokens_aside(snapshot: Path) -> None:
@@ -51,15 +55,23 @@ def take_tokens(unpacked: Path, *, restore: bool) -> list[SavedToken]:
         rows = database.rows("SELECT * FROM keys WHERE kind = ? AND ends_at > ? ORDER BY lower(name), made_at, digest", TOKEN, clock.now())
         if restore:
             database.commit()
-    return [_saved_token(row) for row in rows]
+        return [_saved_token(database, row) for row in rows]
 
 
 def _attach_tokens(database: Database, folder: Path) -> None:
     database.rows("ATTACH DATABASE ? AS aside", (folder / TOKENS).absolute().as_uri())
 
 
-def _saved_token(row: Row) -> SavedToken:
+def _saved_token(database: Database, row: Row) -> SavedToken:
     # Earlier schemas lack the columns of a token's scope.
     columns = dict(row)
     limited_to = columns.get("deployment") or columns.get("new_deployment") or columns.get("owner", "")
-    return SavedToken(row["name"], row["may"], limited_to, row["person"], row["ends_at"], node=columns.get("node", ""))
+    node = columns.get("node", "")
+    shared_by = _list_unenrolled(database, row["deployment"]) if columns.get("deployment") and not node else ()
+    return SavedToken(row["name"], row["may"], limited_to, row["person"], row["ends_at"], node, shared_by)
+
+
+def _list_unenrolled(database: Database, deployment: str) -> tuple[str, ...]:
+    enrolled = {dict(row).get("node") for row in database.rows("SELECT * FROM keys WHERE deployment = ?", deployment)}
+    reporting = database.rows("SELECT node FROM node_reports WHERE deployment = ? ORDER BY node", deployment)
+    return tuple(row["node"] for row in reporting if row["node"] not in enrolled)

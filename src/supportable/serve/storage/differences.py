@@ -134,7 +134,9 @@ def list_transitions(
     descriptions = {cause: causes.describe_cause(database, source, cause) for cause in all_causes}
     for system, row, earlier_owner, was, now, cause, _ in differences:
         if now is not None:
-            yield Transition(system, row.name, source.deployment, was, now, earlier_owner, row.owner, (descriptions[cause],), run, day)
+            # A deployment's owner is set without a step in its history.
+            described = causes.NEW_OWNER if source.deployment and earlier_owner != row.owner else descriptions[cause]
+            yield Transition(system, row.name, source.deployment, was, now, earlier_owner, row.owner, (described,), run, day)
 
 
 def list_removals(database: Database, source: AnswerSource, differences: Sequence[AnswerDifference]) -> Iterator[events.Event]:

@@ -73,7 +73,7 @@ class OverruledProgram(NamedTuple):
 class StoredEvidence(NamedTuple):
     """A reading, the fields answered with "nobody knows", and the number of unread files beyond those that the reading lists.
 
-    `chosen_main` is the program that somebody made the main application.
+    `chosen_main` is the program that somebody made the main application. `printed_at` is the time of the newest uploaded status.
     """
 
     reading: Reading
@@ -82,6 +82,7 @@ class StoredEvidence(NamedTuple):
     disputes: tuple[Dispute, ...] = ()
     overruled: tuple[OverruledProgram, ...] = ()
     chosen_main: Program | None = None
+    printed_at: str | None = None
 
 
 def has_facts(deployment: Deployment) -> bool:
@@ -141,6 +142,7 @@ def evidence_to_json(evidence: StoredEvidence) -> str:
         "disputes": _disputes_to_store(evidence),
         "overruled": [[program and plain_program(program) for program in entry] for entry in evidence.overruled],
         "chosen_main": evidence.chosen_main and plain_program(evidence.chosen_main),
+        "printed_at": evidence.printed_at,
     }
     plain.update({key: value for key, value in optional.items() if value})
     text = json.dumps(plain, separators=(",", ":"))
@@ -218,7 +220,8 @@ def evidence_from_json(text: str) -> StoredEvidence:
     disputes = tuple(map(_load_dispute, plain.get("disputes", ())))
     overruled = tuple(OverruledProgram(program_from(old), program_from(new) if new else None) for old, new in plain.get("overruled", ()))
     chosen_main = program_from(plain["chosen_main"]) if "chosen_main" in plain else None
-    return StoredEvidence(reading, tuple(plain["nobody_knows"]), plain["more_unread"], disputes, overruled, chosen_main)
+    marked_unknown = tuple(plain["nobody_knows"])
+    return StoredEvidence(reading, marked_unknown, plain["more_unread"], disputes, overruled, chosen_main, plain.get("printed_at"))
 
 
 def _list_noted_releases(plain: Mapping[str, Any]) -> list[Program]:

@@ -99,6 +99,28 @@ def sharing_a_name(database: Database) -> list[NamedSystem]:
     return list(_load_systems(database.rows(query)))
 
 
+class ReportingNode(NamedTuple):
+    """A node that reports to a deployment."""
+
+    deployment: str
+    node: str
+
+
+def list_nodes_with_several_owners(database: Database) -> list[ReportingNode]:
+    """Return the reporting nodes whose name is in systems of different owners, unless it is a common one."""
+    query = """
+        SELECT r.deployment, r.node FROM node_reports r CROSS JOIN system_names n CROSS JOIN systems s
+        WHERE r.tenant = 'local' AND n.tenant = r.tenant AND n.name = r.node AND n.kind = ? AND s.tenant = n.tenant AND s.id = n.system
+        GROUP BY r.deployment, r.node HAVING min(s.owner) != max(s.owner) AND count(*) < ? ORDER BY r.deployment, r.node"""
+    return [ReportingNode(row["deployment"], row["node"]) for row in database.rows(query, NODE, _COMMON_FROM)]
+
+
+def count_by_owner(database: Database) -> dict[str, int]:
+    """Return how many systems each owner has, in the order of their names."""
+    query = "SELECT owner, sum(systems) AS systems FROM answer_owners WHERE tenant = 'local' GROUP BY owner ORDER BY owner"
+    return {row["owner"]: int(row["systems"]) for row in database.rows(query)}
+
+
 def by_fleet(database: Database) -> dict[str, set[str]]:
     """Return the names in each fleet: of its machines, and of the systems that list none."""
     query = """

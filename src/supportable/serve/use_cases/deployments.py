@@ -54,10 +54,12 @@ OWNER = Input("owner", "Owner", maximum=200, help="A customer or a team. Lists c
 REPLACE = Input("replace", "Replace all existing facts", "flag")
 MACHINE = Input("machine", "Name of the machine", maximum=120, help="Only needed if the output does not identify its machine.")
 FEWER_NODES = Input("fewer_nodes", "Remove nodes that are not in the new list", "flag")
+OLDER_FILES = Input("older_files", "Use these files even if they are older", "flag")
 PROGRAMS = Input(
     "programs", "Programs", "list", default=None, maximum=PROGRAMS_MAX, help="The whole list, as in `facts`. Any that it lacks is removed."
 )
-ADDING_INPUTS = (MACHINE, FEWER_NODES, REPLACE)
+MERGING_INPUTS = (MACHINE, FEWER_NODES, OLDER_FILES)
+ADDING_INPUTS = (*MERGING_INPUTS, REPLACE)
 WINNING_SIDE = Input("holds", "Source that holds", required=True, choices={side.value: side.value for side in DisputeSide})
 
 
@@ -228,7 +230,8 @@ def _apply_sent(call: Call, stored: SavedDeployment, sent: intake.SentEvidence) 
         evidence = sent.known
     else:
         times = find_entry_times(store_for(call), stored.id)
-        evidence = merging.add_evidence(stored.known, sent.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
+        machine, fewer, older = call["machine"], call["fewer_nodes"], call["older_files"]
+        evidence = merging.add_evidence(stored.known, sent.known, times, machine=machine, fewer=fewer, older=older)
     evidence = intake.with_sent_words(evidence, sent.words)
     has_files = sent.known.reading.read or sent.known.reading.unread
     if sent.words and not has_files:
@@ -244,7 +247,7 @@ def _with_output_read(call: Call, stored: SavedDeployment) -> Call:
     """
     output_facts = intake.read_sent_output(call, advice_for(call, stored.known))
     if output_facts.has_more:
-        return replace(call, given={"pasted": call["output"], "machine": "", "fewer_nodes": False, "replace": False})
+        return replace(call, given={"pasted": call["output"], "machine": "", "fewer_nodes": False, "older_files": False, "replace": False})
     return replace(call, given={"answers": output_facts.answers})
 
 

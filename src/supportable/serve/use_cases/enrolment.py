@@ -9,8 +9,11 @@ from datetime import timedelta
 
 from supportable.serve import clock
 from supportable.serve.access import audit
+from supportable.serve.notify import events
 from supportable.serve.refusals import Refusal
+from supportable.serve.sources import matching
 from supportable.serve.storage import keys
+from supportable.serve.storage.names import NamedSystem, ReportingNode
 from supportable.serve.use_cases import node_reports
 from supportable.serve.use_cases.node_reports import BUNDLE, ReportReceipt
 from supportable.serve.use_cases.report_refusals import NEW_TOKEN_HINT
@@ -38,7 +41,26 @@ def enrol(call: Call) -> tuple[ReportReceipt, str]:
     name = f"{receipt.node} of {receipt.deployment}"
     token = keys.make_token(call.database, call.who._replace(may="send"), name=name, days=keys.NODE_TOKEN_LASTS.days, scope=scope)
     call.audit(audit.TOKEN, f"Enrolled the node {name}")
+    if call.console.settings.notifications:
+        copies = matching.list_copies(call.database, ReportingNode(receipt.deployment, receipt.node))
+        events.record(call.database, [_make_copy_event(receipt.node, system, offer.system) for system, offer in copies])
     return receipt, token
+
+
+def _make_copy_event(node: str, system: NamedSystem, other: NamedSystem) -> events.Event:
+    """Return the event for a node that is known under another owner. It has none itself, so that neither learns of the other."""
+    return events.Event(
+        kind=events.NODE_DUPLICATED,
+        name=other.name,
+        owner="",
+        summary=f"its node {node} is now listed under two owners",
+        lines=(
+            f"{node} enrolled in “{system.name}” (owner {system.owner}), but is also a node of “{other.name}” (owner {other.owner}).",
+            "If they are one cluster, give both the same owner and join them. Otherwise keep them apart.",
+        ),
+        path="/duplicates",
+        details={"node": node},
+    )
 
 
 def explain_refusal(_call: Call, refusal: Refusal) -> Refusal:

@@ -7,7 +7,7 @@
 A deployment also keeps the phrases that a user typed. One without `values` was not recognised. Each way says which of them stay.
 """
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 
 from supportable.ask.starter_file.writing import COMMANDS_HINT, is_saved_as_unknown
 from supportable.evidence.node_reports.later_reports import place_reports
@@ -24,10 +24,14 @@ from supportable.facts.programs import Presence, Program
 from supportable.facts.reported_versions import place_versions
 from supportable.facts.single_server import drop_second_node
 from supportable.facts.updating import remaining_phrases, stated_fields, update_deployment
+from supportable.formatting.words import day_in_words
 from supportable.names.written import OTHER
 from supportable.products.main_application import list_names_of_other, prefer_as_main, without_main
+from supportable.report.fact_words import NOT_KNOWN
 from supportable.serve.identifying.citations import report_folder
 from supportable.serve.identifying.nodes import align_node_names, is_placeholder, name_unnamed_machine
+from supportable.serve.refusals import Refusal
+from supportable.serve.sources.changes import FactChange, changes_between
 from supportable.serve.sources.entered_facts import EntryTimes, list_entered_facts, weigh_by_date
 from supportable.serve.sources.older_reports import set_older_aside, without_outdated_programs
 from supportable.serve.sources.program_changes import identify_installation
@@ -39,11 +43,11 @@ _UNRECOGNISED_PREFIX = "# From your question; it applies until you delete this l
 _HINT_IN_A_FORM = "# Uncomment and fill in the lines you can answer. A fact that has no key can stay in a comment, which is not checked.\n"
 
 
-def add_evidence(old: StoredEvidence, new: StoredEvidence, times: EntryTimes, *, machine: str, fewer: bool) -> StoredEvidence:
+def add_evidence(old: StoredEvidence, new: StoredEvidence, times: EntryTimes, *, machine: str, fewer: bool, older: bool) -> StoredEvidence:
     """Merge new evidence into existing facts. A file replaces one of the same name, and a waiver an earlier one for the same rule.
 
     `times` says when people entered the old facts. `machine` names the machine of output that does not identify it. With `fewer`,
-    nodes that the new list lacks are removed.
+    nodes that the new list lacks are removed. With `older`, output replaces values although it was printed before the stored one.
     """
     placed = new._replace(reading=_place_among_nodes(new.reading, old.reading.deployment))
     before = without_outdated_programs(old, placed).reading
@@ -70,7 +74,21 @@ def add_evidence(old: StoredEvidence, new: StoredEvidence, times: EntryTimes, *,
             keys=after.asides.keys if has_deployment_file(after.read) else before.asides.keys,
         ),
     )
-    return old._replace(reading=reading, more_unread=new.more_unread, disputes=old.disputes + disputes)
+    merged = old._replace(reading=reading, more_unread=new.more_unread, disputes=old.disputes + disputes)
+    if old.printed_at and new.printed_at and new.printed_at < old.printed_at and not older:
+        _refuse_replacing(changes_between(old, merged), sent_at=new.printed_at, stored_at=old.printed_at)
+        return merged
+    return merged._replace(printed_at=new.printed_at or old.printed_at)
+
+
+def _refuse_replacing(changes: Iterable[FactChange], *, sent_at: str, stored_at: str) -> None:
+    """Refuse older output if it gives a known fact another value. It may still fill gaps."""
+    replaced = [change for change in changes if change.field and NOT_KNOWN not in (change.before, change.after)]
+    if replaced:
+        sent, stored = (f"{day_in_words(time[:10])}, {time[11:]}" for time in (sent_at, stored_at))
+        values = "; ".join(f"{change.what}: {change.before} → {change.after}" for change in replaced)
+        hint = "send newer output, or send this again with “Use these files even if they are older” (`older_files`)"
+        raise Refusal(409, f"this output ({sent}) is older than the stored one ({stored}), and would change {values}", hint)
 
 
 def _keep_main_application(reading: Reading, old: Deployment) -> Reading:

@@ -239,6 +239,17 @@ def _find_departed(earlier: Mapping[str, StoredReport], node: str, sent: StoredE
     return no_longer_listed | silent
 
 
+def list_cut_off(call: Call, deployment: str) -> list[str]:
+    """Return the nodes that have reported to a deployment, and no longer have a token with which they can."""
+    database = call.database
+    # A node's token may still name a deployment that was joined into this one.
+    targets = [deployment, *(part.name for part in joined.parts_of(database, deployment) if not part.fleet)]
+    all_tokens = [token for target in targets for token in keys.tokens_of_deployment(database, target)]
+    served = {token.scope.node for token in all_tokens if tokens.can_report(database, call.console.settings, token)}
+    # A token without a node serves all of them.
+    return [node for node in reports.of_deployment(database, deployment) if served.isdisjoint(("", node, host_key(node)))]
+
+
 def last_heard(call: Call, stored: SavedDeployment) -> dict[str, str]:
     """Return when each node was last heard from, empty for never; no nodes at all if none of them reports."""
     heard = {node: report.heard_at for node, report in reports.of_deployment(call.database, stored.id).items()}

@@ -126,7 +126,9 @@ def merge(call: Call) -> SavedDeployment:
         raise Refusal(409, f"“{new.name}” has its own history, which would be lost", f"join it with “{stored.name}” under Sources")
     readings = deployments.store_for(call)
     times = find_entry_times(readings, stored.id, new.id)
-    known = merging.add_evidence(stored.known, new.known, times, machine=call["machine"], fewer=call["fewer_nodes"])
+    known = merging.add_evidence(
+        stored.known, new.known, times, machine=call["machine"], fewer=call["fewer_nodes"], older=call["older_files"]
+    )
     if (owner := deployments.owner_of(call, new.id)) and not deployments.owner_of(call, stored.id):
         deployments.set_owner(call, stored.id, owner)
     if owner != deployments.owner_of(call, stored.id):

@@ -20,6 +20,7 @@ from supportable.answer.groups import Group
 from supportable.answer.parts import Assumption, OpenQuestion
 from supportable.case.stores.store import CaseRow
 from supportable.serve import clock
+from supportable.serve.access import owner_names
 from supportable.serve.refusals import not_found
 from supportable.serve.sources.disputes import list_disputes
 from supportable.serve.sources.readings import SavedDeployment, system_id_of
@@ -32,6 +33,7 @@ from supportable.serve.use_cases import (
     deployments,
     intake,
     merging,
+    node_reports,
     programs,
     report_refusals,
     risks,
@@ -39,7 +41,7 @@ from supportable.serve.use_cases import (
     system_sources,
     waivers,
 )
-from supportable.serve.use_cases.deployments import ADDING_INPUTS, FEWER_NODES, MACHINE, NAME, OWNER
+from supportable.serve.use_cases.deployments import ADDING_INPUTS, MERGING_INPUTS, NAME, OWNER
 from supportable.serve.use_cases.fact_rows import common_folder, fact_groups, question_forms
 from supportable.serve.use_cases.ground_boxes import tick
 from supportable.serve.use_cases.intake import EVIDENCE_MAX, FILES, PASTED
@@ -61,7 +63,7 @@ _DESCRIPTION = PASTED._replace(
     help="The whole system, or what the lists lack. For example: availability group, Enterprise edition, file share witness.",
 )
 _NOTHING = "nothing"
-_MERGING = (MACHINE, FEWER_NODES)
+_NEW_OWNER = "owner"
 _WRITTEN = Input(
     "written",
     "Deployment file",
@@ -82,7 +84,16 @@ def _create(call: Call) -> Response:
     is_description = not (has_choices or stored.known.reading.read or stored.known.reading.unread)
     # Only a text beside files or chosen products can be a question about them.
     asked_for = None if is_description else _page_asked_for(call, stored)
-    return asked_for or go_to("deployments", stored.id)
+    return asked_for or _go_to_owned(call, stored.id)
+
+
+def _go_to_owned(call: Call, deployment: str) -> Response:
+    """Go to a deployment that got an owner. If that is doubtful, its page warns once."""
+    return go_to("deployments", deployment, saved=_NEW_OWNER if _doubt_owner(call, deployment) else "")
+
+
+def _doubt_owner(call: Call, deployment: str) -> str:
+    return owner_names.warning_for_system(call.database, call.who, call.console.settings, deployments.owner_of(call, deployment))
 
 
 def _page_asked_for(call: Call, stored: SavedDeployment) -> Response | None:
@@ -155,7 +166,7 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
         cases=related_cases,
         answers=answers,
         matches=matches,
-        merging=_MERGING,
+        merging=MERGING_INPUTS,
         risks=accepted_risks,
         system=system,
         offers=offers,
@@ -164,6 +175,8 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
         disputes=list_disputes(stored.known),
         own_sources=system_sources.sources_of(call, stored),
         owner=deployments.owner_of(call, stored.id),
+        owner_warning=_doubt_owner(call, stored.id) if call.sent.get("saved") == _NEW_OWNER else "",
+        cut_off=node_reports.list_cut_off(call, stored.id),
         folder=_evidence_folder(stored),
         **values,
         **frame_values(call, stored),
@@ -285,7 +298,7 @@ def _edit_tab(call: Call) -> Response:
 
 def _set_owner(call: Call) -> Response:
     deployments.set_owner(call, call.part("deployment"), call["owner"])
-    return go_to("deployments", call.part("deployment"))
+    return _go_to_owned(call, call.part("deployment"))
 
 
 def _save_edit(call: Call) -> SavedDeployment:
@@ -361,7 +374,7 @@ ROUTES = (
     ),
     Route(f"POST {_PATH}/undo", _step_handler(steps.undo), (steps.STEP, _BACK), show_again=_show_tab_again),
     Route(f"POST {_PATH}/settle", _step_handler(deployments.settle), (deployments.WINNING_SIDE, _READING), show_again=_show_tab_again),
-    Route(f"POST {_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *_MERGING), show_again=_show_other_deployment),
+    Route(f"POST {_PATH}/merge", _step_handler(steps.merge), (steps.OTHER, *MERGING_INPUTS), show_again=_show_other_deployment),
     Route(f"GET {_PATH}/evidence", _evidence_tab, (_READING,)),
     Route(f"POST {_PATH}/evidence", _update, _MORE_EVIDENCE, body_max=EVIDENCE_MAX, show_again=_evidence_tab),
     Route(f"POST {_PATH}/programs", _step_handler(programs.edit, "evidence"), programs.FORM, show_again=_evidence_tab),

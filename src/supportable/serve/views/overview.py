@@ -7,6 +7,7 @@ an end of support or an *owner* (a customer or team). A *standing* has today's c
 
 from collections.abc import Mapping, Sequence
 from datetime import date
+from functools import partial
 from typing import Any, NamedTuple
 
 from starlette.responses import Response
@@ -15,6 +16,8 @@ from supportable.answer.groups import SOON_DAYS, Group
 from supportable.case.output import brief
 from supportable.serve import clock, standing
 from supportable.serve.access import owner_names
+from supportable.serve.access.visibility import sees_owner
+from supportable.serve.sources import matching
 from supportable.serve.standing import Standing
 from supportable.serve.storage import changes, group_counts, selection, trend
 from supportable.serve.storage.selection import AnsweredSystem, Selection, Tally
@@ -165,6 +168,7 @@ def overview(call: Call) -> dict[str, Any]:
     current = standing.standing_of(call.database, chosen.owners, chosen.cutoffs)
     owners, more_owners = urgent_owners(call, chosen)
     values["warnings"] = owner_names.all_warnings(call.database, call.who, call.console.settings)
+    values["copies"] = matching.list_pairs_across_owners(call.database, partial(sees_owner, call.who))
     values |= {"standing": current, "weeks": list_week_columns(current), "owners": owners, "more_owners": more_owners}
     urgent_problems = selection.by_term(call.database, systems.make_selection(call, {"group": Group.ACT_NOW}), RISK)
     open_cases = brief.by_urgency(cases.list_visible(call, is_open=True), clock.today())

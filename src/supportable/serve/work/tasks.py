@@ -44,7 +44,7 @@ def read_uploads(files: Sequence[tuple[str, Path | bytes]], query: PolicyQuery) 
     reading = read_files(contents, name=UNNAMED_DEPLOYMENT, bytes_max=UNPACKED_MAX)
     if not has_facts(reading.deployment):
         refuse_several_systems(reading)
-    return evidence_to_json(StoredEvidence(interpret_remarks(keep_worst_instance(reading, query))))
+    return evidence_to_json(StoredEvidence(interpret_remarks(keep_worst_instance(reading, query)), printed_at=reading.asides.printed_at))
 
 
 def refuse_several_systems(reading: Reading) -> None:
