@@ -43,7 +43,9 @@ _UNRECOGNISED_PREFIX = "# From your question; it applies until you delete this l
 _HINT_IN_A_FORM = "# Uncomment and fill in the lines you can answer. A fact that has no key can stay in a comment, which is not checked.\n"
 
 
-def add_evidence(old: StoredEvidence, new: StoredEvidence, times: EntryTimes, *, machine: str, fewer: bool, older: bool) -> StoredEvidence:
+def add_evidence(
+    old: StoredEvidence, new: StoredEvidence, times: EntryTimes, *, machine: str, fewer: bool, older: bool = False
+) -> StoredEvidence:
     """Merge new evidence into existing facts. A file replaces one of the same name, and a waiver an earlier one for the same rule.
 
     `times` says when people entered the old facts. `machine` names the machine of output that does not identify it. With `fewer`,
