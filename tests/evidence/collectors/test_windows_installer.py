@@ -4,11 +4,13 @@ The task's states follow Get-ScheduledTask.md in MicrosoftDocs/windows-powershel
 TaskSchd/registeredtask.md in MicrosoftDocs/win32; Get-SimpleSchTasks.ps1 in brianary/scripts reads both from `Get-ScheduledTaskInfo`.
 """
 
+import json
 import os
 import subprocess
 
 import pytest
 
+from mail_server import WebhookReceiver, status
 from prerequisites import program
 
 pytestmark = pytest.mark.system("needs PowerShell")
@@ -54,3 +56,25 @@ def test_the_installer_ends_as_its_first_report_does(command, tmp_path):
     assert hangs.startswith("ERROR") and "did not end" in hangs
     assert works.startswith(sent) and "every day" in works
     assert (tmp_path / "supportable/last-run.log").read_text().splitlines()[1:] == ["collecting", sent]
+
+
+@pytest.mark.parametrize(("code", "keys"), [(409, ("detail", "hint")), (200, ("node", "deployment", "result"))])
+def test_the_servers_words_are_printed_as_text(command, tmp_path, code, keys):
+    """In the log and on the terminal, which nothing in them controls."""
+    body = json.dumps(dict.fromkeys(keys, "“Zoë”\x1b]0;\x07\x9b\u202e\nend")).encode()
+
+    def reply(handler):
+        status(code, content_length=str(len(body)), content_type="application/json")(handler)
+        handler.wfile.write(body)
+
+    with WebhookReceiver() as server:
+        server.replies = {"/api/v1/reports": reply}
+        (tmp_path / "report.ps1").write_text(command("collect", "--send", server.url, "--schedule", "--windows").stdout)
+        (tmp_path / "collect.ps1").write_text("param($Destination, [switch] $Login) '' > \"$Destination/w1.zip\"")
+        (tmp_path / "token").write_text("sup_own")
+        quiet = {"POWERSHELL_TELEMETRY_OPTOUT": "1", "POWERSHELL_UPDATECHECK": "Off", "HOME": str(tmp_path), "no_proxy": "127.0.0.1"}
+        words = [program("pwsh"), "-NoProfile", "-NonInteractive", "-Command", 'try { ./report.ps1 } catch { "$_" }']
+        done = subprocess.run(words, cwd=tmp_path, env=os.environ | quiet, capture_output=True, encoding="utf-8", timeout=300, check=False)
+
+    for text in (done.stdout, (tmp_path / "last-run.log").read_text("utf-8-sig")):
+        assert text.count("“Zoë” ]0; end") == len(keys) and text.replace("\n", "").isprintable(), text

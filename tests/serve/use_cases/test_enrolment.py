@@ -1,5 +1,6 @@
 """One token enrols all of an owner's nodes, with each collector; the scripts that make a node report every day."""
 
+import json
 import os
 import re
 import shlex
@@ -170,6 +171,32 @@ def test_the_shell_script_retries_and_explains_as_the_command_does(team, tmp_pat
             ran = run_script(node, "dash", "--send", server.url, items=ITEMS[:1])
 
             assert (ran.returncode, len(server.posts)) == (1, posts) and message in ran.stderr
+
+
+@pytest.mark.system("needs shells and awks")
+@pytest.mark.parametrize("shell", SHELLS)
+def test_the_shell_script_prints_the_servers_words_as_text(tmp_path, shell):
+    """Also those of a proxy, which may be cut off or raw. Nothing in them controls the terminal."""
+    node = mock_nodes.mock_cluster("proxmox-ve", tmp_path)[0]
+    node.link("/usr/bin/curl", program("curl"))
+    node.variables["SUPPORTABLE_TOKEN"] = "sup_a"
+    words = '“Zoë’s” "db" C:\\new\\u0041 100%s $(id) `id` * ~ \xa1\u07ff\u0800数据\uffee \U00010000\U0001f600\U0010fffd.'
+    controls = "".join(map(chr, (*range(0x20), *range(0x7F, 0xA0), 0x202E, 0x2066, 0xD800)))
+    with WebhookReceiver() as server:
+        for text, expected in (
+            (json.dumps(words).encode(), words),
+            (json.dumps(f"a{controls}b").encode(), f"a{' ' * len(controls)}b"),
+            (b'"a\x1b[1m\xc2\x9b\\/\\u00C9\\u12"', "a[1m??/É 12"),
+        ):
+
+            def refuse(handler, body=b'{"detail": %s, "hint": %s}' % (text, text)):
+                status(409, content_length=str(len(body)))(handler)
+                handler.wfile.write(body)
+
+            server.replies = {sending.PATH: refuse}
+            ran = run_script(node, shell, "--send", server.url, items=ITEMS[:1])
+
+            assert ran.stderr == f"collect.sh: {server.url} refused the bundle: {expected}\nhint: {expected}\n"
 
 
 @pytest.mark.system("needs shells and awks")

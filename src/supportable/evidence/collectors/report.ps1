@@ -129,9 +129,24 @@ function Send-Report {
         if ($Token -clike $Enrols) {
             Set-Content -LiteralPath $Saved -Value $Receipt.token
         }
-        "Sent the evidence of $($Receipt.node) for the deployment $($Receipt.deployment): $($Receipt.result)."
+        ConvertTo-Printable "Sent the evidence of $($Receipt.node) for the deployment $($Receipt.deployment): $($Receipt.result)."
     } finally {
         Remove-Item -LiteralPath $Scratch -Recurse -Force
+    }
+}
+
+# Returns text as one line, without the characters that could control a terminal or turn the text around.
+function ConvertTo-Printable([string] $Text) {
+    ($Text -replace '[\s\p{Cc}\u061C\u200E\u200F\u202A-\u202E\u2066-\u2069]+', ' ').Trim()
+}
+
+# Returns the server's own explanation from the body of its reply. That of a proxy need not be JSON.
+function Get-Explanation([string] $Body) {
+    try {
+        $Problem = ConvertFrom-Json -InputObject $Body
+        if ($Problem.hint) { "$($Problem.detail); $($Problem.hint)" } else { "$($Problem.detail)" }
+    } catch {
+        $Body
     }
 }
 
@@ -143,8 +158,7 @@ try {
         Write-Host "$_"
     }
 } catch {
-    # The details hold the server's own explanation.
-    $Reason = "$($_.Exception.Message) $($_.ErrorDetails)".Trim() -replace '\s+', ' '
+    $Reason = ConvertTo-Printable "$($_.Exception.Message) $(Get-Explanation "$($_.ErrorDetails)")"
     Add-Content -LiteralPath $Log -Value "Failed: $Reason" -Encoding UTF8
-    throw
+    throw $Reason
 }

@@ -52,9 +52,45 @@ is_token() {
     case $1 in *[!A-Za-z0-9_-]*) return 1 ;; sup_?*) return 0 ;; *) return 1 ;; esac
 }
 
-# Prints a text of the server's JSON reply.
-replied() {
-    tr -d '\n' < "$work/reply" | sed -rn 's/.*"'"$1"'": *"(([^"\\]|\\.)*)".*/\1/p' | sed 's/\\"/"/g' | tr -d '\000-\037\177'
+# Prints a text of the server's JSON reply, in UTF-8: \u201c becomes a quotation mark. The server itself sends only ASCII.
+replied() (
+    rest=$(tr -d '\n' < "$work/reply" | sed -rn 's/.*"'"$1"'": *"(([^"\\]|\\.)*)".*/\1/p' | only_printable | head -c 4000)
+    hex='[0-9A-Fa-f]'
+    while printf '%s' "${rest%%\\*}"; do
+        case $rest in *\\*) rest=${rest#*\\} ;; *) return 0 ;; esac
+        # shellcheck disable=SC2254 # `hex` is a pattern
+        case $rest in
+            # A character above U+FFFF is a pair of surrogates (RFC 8259, section 7).
+            u[Dd][89ABab]$hex$hex\\u[Dd][C-Fc-f]$hex$hex*)
+                high=$(printf '%.4s' "${rest#u}") low=$(printf '%.4s' "${rest#*\\u}") rest=${rest#???????????}
+                print_character $((0x10000 + (0x$high - 0xD800) * 1024 + 0x$low - 0xDC00)) ;;
+            u$hex$hex$hex$hex*) print_character $((0x$(printf '%.4s' "${rest#u}"))) && rest=${rest#?????} ;;
+            [\"\\/]*) printf '%.1s' "$rest" && rest=${rest#?} ;;
+            *) printf ' ' && rest=${rest#?} ;;
+        esac
+    done
+)
+
+# print_character NUMBER: prints it in UTF-8 (RFC 3629), or a space if it could control the terminal or turn the text around.
+print_character() {
+    if [ $(($1 < 0x20 || ($1 >= 0x7F && $1 <= 0x9F) || ($1 >= 0xD800 && $1 <= 0xDFFF))) = 1 ]; then set -- 32; fi
+    if [ $(($1 == 0x61C || $1 == 0x200E || $1 == 0x200F || ($1 >= 0x2028 && $1 <= 0x202E) || ($1 >= 0x2066 && $1 <= 0x2069))) = 1 ]; then
+        set -- 32
+    fi
+    if [ "$1" -ge 65536 ]; then set -- $((240 + $1 / 262144)) $((128 + $1 / 4096 % 64)) $((128 + $1 / 64 % 64)) $((128 + $1 % 64))
+    elif [ "$1" -ge 2048 ]; then set -- $((224 + $1 / 4096)) $((128 + $1 / 64 % 64)) $((128 + $1 % 64))
+    elif [ "$1" -ge 128 ]; then set -- $((192 + $1 / 64)) $((128 + $1 % 64))
+    fi
+    printf '%b' "$(printf '\\0%o' "$@")"
+}
+
+only_printable() {
+    tr -d '\000-\037\177' | tr '\200-\377' '?'
+}
+
+# Prints why curl failed, which may quote the server's certificate.
+curl_error() {
+    head -n 1 "$work/err" | only_printable
 }
 
 # post PATH FILE: sets `status` and `curl_code`. The token reaches curl through a pipe, and redirects are not followed.
@@ -81,9 +117,9 @@ send_bundle() {
             @PASSING@) ;;
             0:*) hint=$(replied hint) && fail 1 "$server refused the bundle: $why" "${hint:-$proxy_hint}" ;;
             51:* | 60:* | 77:*)
-                fail 1 "the certificate of $server is not trusted: $(head -n 1 "$work/err")" \
+                fail 1 "the certificate of $server is not trusted: $(curl_error)" \
                     "add your certificate authority to this machine's trust store, or name its file in SSL_CERT_FILE" ;;
-            *) why=$(head -n 1 "$work/err") ;;
+            *) why=$(curl_error) ;;
         esac
         [ -n "$pause" ] || fail 1 "the bundle was not sent to $server: $why" 'check the address and the server'
         printf '%s\n' "$server: $why; trying again in $pause s" >&2
