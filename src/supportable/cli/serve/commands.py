@@ -85,10 +85,16 @@ def _start_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--no-link", action="store_true", help="print no link, as for a service whose output is logged")
 
 
-def _current_user(options: argparse.Namespace, default: str = "me") -> Requester:
+def _current_user(options: argparse.Namespace, default: str | None = None) -> Requester:
+    """Return who runs the command. Others read this name, as in "Accepted by eva", and a service may have no USER variable."""
+    from getpass import getuser
+
     from supportable.case.entries import find_author
 
-    return Requester(find_author(options.person) or default)
+    try:
+        return Requester(find_author(options.person) or default or getuser())
+    except OSError:
+        return Requester("the operator")  # A container's user id may have no name.
 
 
 def _require_libraries(names: tuple[str, ...] = _LIBRARIES, extra: str = "serve") -> None:

@@ -106,7 +106,7 @@ def change_event(database: Database, transition: Transition) -> Event | None:
 def agreement_event(transition: Transition, agreed: Sequence[str], event: Event | None) -> Event:
     """Return the event for the end of a disagreement. `agreed` says what holds now, and `event` is from `change_event`."""
     after = transition.after
-    summary = f"{after.label} (no more disagreement)"
+    summary = f"The disagreement is over (now: {after.label})"
     if event is None:
         lines = [*agreed, *_problem_lines(after.problems, prefix="As before: ")]
         event = _make_event(transition, summary, lines, {"previous_status": after.status, "change": BETTER})

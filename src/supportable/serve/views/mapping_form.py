@@ -154,7 +154,8 @@ def _column_options(columns: Iterable[str]) -> dict[str, _Option]:
 def _row_settings(mapping: Mapping[str, Any], columns: Iterable[str]) -> Iterator[MappingField]:
     """Yield the fields that say what a row is, and which rows form a cluster."""
     row_kinds = {"node": _Option("a machine", "node"), "deployment": _Option("a whole cluster", "deployment")}
-    for key, title, options in (("rows", "One row is", row_kinds), ("key", "The column that names the cluster", _column_options(columns))):
+    key_title = "The column that names the cluster, or a machine that is in none"
+    for key, title, options in (("rows", "One row is", row_kinds), ("key", key_title, _column_options(columns))):
         current = mapping.get(key)
         first = {}
         if not current:
