@@ -23,7 +23,8 @@ NAMES = ("sql", "SQL_", "Äb", "100%")
 def summary(status="supported", problems=(), endings=(), products=()):
     findings = tuple(StoredProblem("not-supported", text, None, None) for text in problems)
     conditions = ("it is on",) if status == "supported-if" else ()
-    return AnswerSummary(status, "Headline", conditions, findings, (), (), tuple(sorted(endings)), "", "", tuple(products), 2)
+    made = AnswerSummary(status, "Headline", conditions, findings, (), (), tuple(sorted(endings)), "", "", tuple(products), 2)
+    return made._replace(product_ends=tuple((end.text[0], end.text) for end in endings if end.text[0] in products))
 
 
 def store(database, systems, *, fleet="f", **basis):
@@ -62,6 +63,8 @@ def fits(chosen, fleet, name, owner, answer):
 
 
 def is_asked(chosen, end):
+    if chosen.days and not chosen.ending and not end.text.startswith(chosen.product):
+        return False
     return chosen.ending in ("", end.text) and (not chosen.days or chosen.days[0] <= end.day <= chosen.days[1])
 
 

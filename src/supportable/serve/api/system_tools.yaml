@@ -11,7 +11,7 @@ find_systems:
       maxLength: 20
       description: One of not-supported, limited, ended, open, not-covered, in-support, supported-if, supported.
     product: {type: string, maxLength: 200, description: "The full name of a product or release: Windows Server 2016, RHEL 9."}
-    ends: {type: string, maxLength: 10, description: "Support ends on a date, in a month or year, or within a number of days: 2027-01, 90d."}
+    ends: {type: string, maxLength: 10, description: "Support ends on a date, in a month or year, or within a number of days: 2027-01, 90d. With product: for that product."}
     limit: {type: integer, minimum: 1, maximum: 200, description: How many systems to list.}
 get_system:
   description: Get today's verdict on one of the user's systems, with its problems, fixes, open questions and assumptions.

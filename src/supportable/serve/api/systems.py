@@ -23,7 +23,7 @@ from supportable.serve.use_cases.systems import AFTER, CHANGE, FILTER, FLEET, OW
 from supportable.serve.web.calls import MEDIA, Call, Route
 from supportable.serve.web.encoded_texts import encode_texts
 
-_ONLY_FOR_COMPARING = ("known", "blind_spots", "may_lack_fixes", "asked_fields")
+_ONLY_FOR_COMPARING = ("known", "blind_spots", "may_lack_fixes", "asked_fields", "product_ends")
 """The keys of a stored summary that the API leaves out."""
 
 

@@ -81,10 +81,22 @@ class Selection(NamedTuple):
     def includes_joined(self) -> bool:
         return self.every_row or bool(self.fleet)
 
+    @property
+    def ending_product(self) -> str | None:
+        """The product whose own support must end within `days`. An `ending` names what ends, so `product` then only has to be there."""
+        return self.product if self.product and self.days and not self.ending else None
+
+    @property
+    def end_kind(self) -> str:
+        """The kind of the terms for the selected ends of support."""
+        return summaries.end_kind_of(self.ending_product) if self.ending_product else summaries.END
+
     def end_of(self, summary: summaries.AnswerSummary) -> Ending | None:
         """Return the first end of support of a selected system that matches the filter."""
         first, last = self.days or ("", _LAST)
         for ending in summary.endings:
+            if self.ending_product and (self.ending_product, ending.text) not in summary.product_ends:
+                continue
             if first <= ending.day <= last and self.ending in ("", summaries.to_filter_term(ending.text)):
                 return ending
         return None
@@ -214,7 +226,7 @@ def _list_required_terms(selection: Selection) -> list[Where]:
         either = Where("t.tenant = 'local' AND t.kind IN (?, ?) AND t.day = ''", summaries.PROBLEM, summaries.RISK)
         terms.append(either.equal(t_term=selection.problem))
     if selection.days or selection.ending:
-        terms.append(_add_end_conditions(_term_conditions(summaries.END), selection))
+        terms.append(_add_end_conditions(_term_conditions(selection.end_kind), selection))
     return terms
 
 
@@ -347,7 +359,7 @@ def count_statuses(database: Database, selection: Selection, *, maximum: int = 0
 def by_term(database: Database, selection: Selection, kind: str) -> list[Tally]:
     """Count the systems by problem, question or product, most frequent first; or by selected end of support, earliest first."""
     tables, where, weight = tables_for_counting(selection)
-    where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", kind)
+    where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", selection.end_kind if kind == summaries.END else kind)
     if kind == summaries.END:
         _add_end_conditions(where, selection)
     query = f"SELECT t.day, t.term, a.status, sum({weight}) FROM {tables} CROSS JOIN answer_terms t WHERE {where} GROUP BY 1, 2, 3"

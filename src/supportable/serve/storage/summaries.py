@@ -11,6 +11,7 @@ Ends soon, Unknown and Fine. The group is not stored, because it depends on the 
 """
 
 import json
+import re
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
@@ -72,7 +73,7 @@ _UNNAMED = ("other", "none")
 _STORED_KEYS = (
     *("status", "headline", "conditions", "problems", "questions", "not_covered", "endings", "product", "system", "products"),
     *("nodes", "known", "has_doubt", "causes", "blind_spots", "may_lack_fixes", "asked_fields", "programs", "program_names"),
-    "open_programs",
+    *("open_programs", "product_ends"),
 )
 """The keys in the JSON of an `AnswerSummary`, in the order of its fields."""
 
@@ -148,6 +149,8 @@ class AnswerSummary(NamedTuple):
     """The products and releases of all programs that have a row, by which a filter finds it too."""
     open_programs: tuple[str, ...] = ()
     """The programs whose names do not say which date counts, such as `Java 8`."""
+    product_ends: tuple[tuple[str, str], ...] = ()
+    """Which product each of the `endings` is about: pairs of a name by which a filter finds it, and the text of the ending."""
 
     @property
     def plain_status(self) -> str:
@@ -217,7 +220,16 @@ class AnswerSummary(NamedTuple):
             undated.add((WARNING, "", ""))
         if self.status == IN_SUPPORT and not self.has_doubt:
             undated.add((ALL_RELEASES, "", ""))
-        return undated | {(END, ending.day, to_filter_term(ending.text)) for ending in self.endings}
+        ends = {(END, ending.day, to_filter_term(ending.text)) for ending in self.endings}
+        for ending in self.endings:
+            names = [name for name, text in self.product_ends if text == ending.text]
+            ends.update((end_kind_of(name), ending.day, to_filter_term(ending.text)) for name in names)
+        return undated | ends
+
+
+def end_kind_of(product: str) -> str:
+    """Return the kind of the terms for the ends of one product."""
+    return f"{END} of {to_filter_term(product)}"
 
 
 def to_filter_term(text: str) -> str:
@@ -256,6 +268,15 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         # The main application counts too, because the answer may have chosen it among the programs.
         program_rows = [row for row in answer.stack if row.program or row.layer is Layer.APPLICATION]
     running = [_list_filter_names(row)[-1] for row in program_rows if row.program is None or row.program.presence is Presence.RUNNING]
+    all_products = tuple(dict.fromkeys((*products, *releases, *other_releases, *operating_systems, *platforms)))
+    all_endings = with_end_of_answer(endings, answer)
+    product_ends = []
+    for row in answer.stack:
+        # The row "SLES 15 SP6" is found as "SLES 15", and "Failover Clustering" as "Windows Failover Clustering".
+        names = [name for name in all_products if _has_words(row.product, name) or name.endswith(row.product)]
+        if row in program_rows:
+            names = _list_filter_names(row)
+        product_ends += [(name, ending.text) for ending in all_endings for name in names if _is_end_of(row, names[-1], ending)]
     return AnswerSummary(
         status=listed_status(answer),
         headline=answer.headline,
@@ -263,10 +284,10 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         problems=tuple(problems_by_text.values()),
         questions=tuple(question.text for question in answer.questions),
         not_covered=answer.not_covered,
-        endings=with_end_of_answer(endings, answer),
+        endings=all_endings,
         product=", ".join(main_products),
         system=", ".join(operating_systems),
-        products=tuple(dict.fromkeys((*products, *releases, *other_releases, *operating_systems, *platforms))),
+        products=all_products,
         nodes=len(deployment.nodes),
         known=known_fields(deployment),
         has_doubt=answer.certainty.has_doubt,
@@ -277,7 +298,19 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
         programs=tuple(name for name in dict.fromkeys(running) if name not in main_products),
         program_names=tuple(dict.fromkeys(name for row in program_rows for name in _list_filter_names(row))),
         open_programs=tuple(row.product for row in program_rows if row.has_open_name),
+        product_ends=tuple(dict.fromkeys(product_ends)),
     )
+
+
+def _is_end_of(row: StackRow, release: str, ending: Ending) -> bool:
+    """Whether an ending is about a row. Its text names the release, unless it is that of a rule or a waiver."""
+    # Cluster software that is part of an operating system ends with it.
+    ends_with_system = row.layer is Layer.CLUSTER and ending.day == row.next_end
+    return _has_words(ending.text, release) or ending.day == row.earlier_end or ends_with_system
+
+
+def _has_words(text: str, words: str) -> bool:
+    return re.search(rf"(?<!\w){re.escape(words)}(?!\w)", text) is not None
 
 
 def _list_filter_names(row: StackRow) -> list[str]:

@@ -61,7 +61,7 @@ FILTER = (
     Input(
         "product", "Product", help="A product, release, operating system, cluster software or hypervisor, such as `Windows Server 2016`."
     ),
-    Input("ends", "Support ends", help="A date (`2027-01-12`), a month (`2027-01`), a year, or a number of days from today (`90d`)."),
+    Input("ends", "Support ends", help="A date (`2027-01-12`), month, year or number of days (`90d`). With `product`: for that product."),
     Input("ending", "End of support", help="The full text of an end-of-support entry."),
     OWNER,
     FLEET,
