@@ -74,14 +74,15 @@ class NameStrategy(NamedTuple):
             version = f"{cell_values.without_point(version)}.{cell_values.without_point(minor)}"
         return cell_values.with_subject(self.options.get("of"), f"{name} {version}".strip())
 
+    def list_texts(self, rows: Sequence[SampleRow]) -> list[str | None]:
+        """Return the text of each row. Equal cells are put together once, since a scanner's list has many."""
+        cells_by_row = list(zip(*([row.get(column) for row in rows] for column in self.columns), strict=True))
+        texts = {cells: self.text(dict(zip(self.columns, cells, strict=True))) for cells in set(cells_by_row)}
+        return [texts[cells] for cells in cells_by_row]
+
     def count_texts(self, rows: Sequence[SampleRow]) -> Counter[str]:
-        """Return the number of rows that have each text. Equal cells are put together once, since a scanner's list has many."""
-        cells_by_column = [[row.get(column) for row in rows] for column in self.columns]
-        texts: Counter[str] = Counter()
-        for cells, count in Counter(zip(*cells_by_column, strict=True)).items():
-            if text := self.text(dict(zip(self.columns, cells, strict=True))):
-                texts[text] += count
-        return texts
+        """Return the number of rows that have each text."""
+        return Counter(filter(None, self.list_texts(rows)))
 
 
 def choose_strategies(

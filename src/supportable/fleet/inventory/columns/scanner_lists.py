@@ -5,7 +5,9 @@ A program is on several hosts, and has a version, a publisher or the name of a r
 """
 
 import re
+from collections import Counter
 from collections.abc import Sequence
+from operator import itemgetter
 from typing import NamedTuple
 
 from supportable.facts.programs import Program
@@ -120,13 +122,11 @@ def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, ro
 
 def differs_on_machines(column: str, host: str, rows: Sequence[SampleRow]) -> bool:
     """Whether a column has different cells in the rows of one machine, and not only for a few machines, such as one that was upgraded."""
-    cells: dict[str | None, list[str | None]] = {}
-    for row in rows:
-        if row[column]:
-            cells.setdefault(row[host], []).append(row[column])
-    repeated = [set(of_machine) for of_machine in cells.values() if len(of_machine) > 1]
-    differing = sum(len(different) > 1 for different in repeated)
-    return differing > _DIFFERING_SHARE_MAX * len(repeated)
+    filled = list(filter(itemgetter(column), rows))
+    rows_by_machine = Counter(map(itemgetter(host), filled))
+    cells_by_machine = Counter(map(itemgetter(0), set(map(itemgetter(host, column), filled))))
+    repeated = sum(count > 1 for count in rows_by_machine.values())
+    return sum(count > 1 for count in cells_by_machine.values()) > _DIFFERING_SHARE_MAX * repeated
 
 
 def _names_release(name: str, versions: Sequence[str], rows: Sequence[SampleRow]) -> bool:

@@ -6,6 +6,7 @@ as `OS`, and would be reported as unrecognised operating systems. So that header
 
 import re
 from collections.abc import Sequence
+from itertools import filterfalse
 from pathlib import Path
 from typing import Any
 
@@ -18,6 +19,8 @@ from supportable.fleet.inventory.formats.secret_labels import has_secret_word
 
 _NUMBERED_HEADER = re.compile(r"(?i)(?<=\bip)v[46]\b|(?<=\bip) ?\d$|(?<=passwor[dt]) \d$")
 """The digits that a header may have: those of `IPv4`, `IP 2` and `Password 2`."""
+_NUMBER = re.compile(r"\d\.?\d")
+"""No header has two such digits, and nearly every row of a long list does."""
 _BLOCK_CHARACTERS = 1 << 20
 _ACCOUNT_HEADERS = {"ip", "ip address", "address", "url", "login", "user", "username", "user name", "account", "benutzer"}
 
@@ -65,7 +68,7 @@ def has_later_secrets(path: Path, encoding: Encoding, header: Header) -> bool:
         for _ in range(header.last_line):
             file.readline()
         while block := file.read(_BLOCK_CHARACTERS) + file.readline():
-            for line in block.splitlines() if has_secret_word(block) else ():
+            for line in filterfalse(_NUMBER.search, block.splitlines()) if has_secret_word(block) else ():
                 if later_tables.clean_line(line, header.delimiter) != line:
                     return True
     return False

@@ -264,7 +264,7 @@ def _list_releases(role: str, strategies: Mapping[str, NameStrategy], rows: Sequ
     """Return the release of the system, or of the product, that each row gives."""
     if role not in strategies:
         return [None] * len(rows)
-    texts = [strategies[role].text(row) for row in rows]
+    texts = strategies[role].list_texts(rows)
     frequent = Counter(filter(None, texts)).most_common(NAMES_LISTED)
     releases = {text: read_as_role(role, text).get(RELEASE_FIELD_BY_ROLE[role]) for text, _ in frequent}
     return [releases.get(text or "") for text in texts]

@@ -91,13 +91,13 @@ def propose_mapping(inventory: Inventory, *, shows_cells: bool = True) -> str:
         raise _explain_missing_rows(inventory)
     choose = partial(_choose_shown, inventory) if shows_cells else lambda _: hide_cell
     if programs := _find_programs_of_tool(inventory, profiles):
-        return _propose_for_programs(inventory, profiles, programs, choose)
+        return _propose_for_programs(inventory, profiles, programs, (), choose)
     roles = roles_from_profiles(profiles)
     rows = _sample_rows(inventory, profiles, roles)
     programs = find_program_column(roles, rows)
     if programs is None:
         return _write_proposal(inventory, profiles, rows, choose)
-    as_programs = _propose_for_programs(inventory, profiles, programs, choose)
+    as_programs = _propose_for_programs(inventory, profiles, programs, rows, choose)
     if programs.is_certain:
         return as_programs
     name, host = key_text(programs.name), key_text(programs.host)
@@ -120,9 +120,15 @@ def _find_programs_of_tool(inventory: Inventory, profiles: Sequence[ColumnProfil
 
 
 def _propose_for_programs(
-    inventory: Inventory, profiles: Sequence[ColumnProfile], programs: ProgramColumn, choose_shown: Callable[[str], ShowCell]
+    inventory: Inventory,
+    profiles: Sequence[ColumnProfile],
+    programs: ProgramColumn,
+    rows: Sequence[SampleRow],
+    choose_shown: Callable[[str], ShowCell],
 ) -> str:
-    rows = read_first_rows(inventory, [profile.name for profile in profiles if profile.values])
+    filled = [profile.name for profile in profiles if profile.values]
+    if not rows or not rows[0].keys() >= set(filled):
+        rows = read_first_rows(inventory, filled)
     return _write_proposal(inventory, mark_programs(profiles, programs, rows), rows, choose_shown)
 
 

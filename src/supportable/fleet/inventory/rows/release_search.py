@@ -107,7 +107,9 @@ class ReleaseSearch:
                 self._tally.unread_software.add(name)
         # One call for all columns compiles each expression only once.
         every_cell = pyarrow.concat_arrays([column.cast(pyarrow.large_string()) for column in texts_by_header.values()])
-        is_candidate = reduce(pc.or_, (pc.match_substring_regex(every_cell, test) for test in (*write_release_filters(), _VERSION_IN_JSON)))
+        distinct = every_cell.dictionary_encode()  # A scanner's list repeats each text for many machines.
+        matches = (pc.match_substring_regex(distinct.dictionary, test) for test in (*write_release_filters(), _VERSION_IN_JSON))
+        is_candidate = reduce(pc.or_, matches).take(distinct.indices)
         for number, (name, column) in enumerate(texts_by_header.items()):
             rows = pc.indices_nonzero(is_candidate.slice(number * len(keys), len(keys)))
             if len(rows):
