@@ -110,7 +110,7 @@ OUTER = {
     "case/stores": "places postgresql sqlite",
     "checking": "check",
     "evidence": "read",
-    "evidence/archives": "contents entries tars zips",
+    "evidence/archives": "contents entries members tars zips",
     "evidence/node_reports": "report",
     "evidence/opening": "walking",
     "evidence/output": "facts_command",

@@ -558,6 +558,7 @@ SAMPLES: dict[str, tuple[Sample, ...]] = {
     "cluster_exe": (("nodes.txt", CLUSTER_NODE),),
     "package_list": (("rpm.txt", RPM), ("dpkg.txt", DPKG), ("rpm_-q_corosync-qdevice.txt", b"package corosync-qdevice is not installed\n")),
     "suse_products": (("status.json", SUSE_STATUS), ("baseproduct", SUSE_PRODUCT)),
+    "sbom": (("bom.json", b'{"bomFormat": "CycloneDX",\n"components": [\n{"purl": "pkg:rpm/redhat/pacemaker@2.1.7-5.el9"}\n]}\n'),),
     "ansible_facts": (("facts.json", ANSIBLE),),
     "puppet_facts": (("facts.json", PUPPET),),
     "trento_discovery": (("discovery.json", TRENTO),),

@@ -80,13 +80,15 @@ def _read_with_retries(evidence: Evidence) -> reader_calls.FileResult:
         result = _retry_single_spaced(evidence, result)
     if result.reader_names:
         return result
-    return _read_later_output(evidence) or result
+    later = _read_later_output(evidence)
+    # The only record of a text without a reader is that it is an unread list.
+    return result if later is None else later._replace(records=[*later.records, *result.records])
 
 
 def read_generated(evidence: Evidence, file: str, lines_before: int) -> reader_calls.FileResult:
     """Read a file or section that a tool collected, citing `file`. It is never taken for something that the user wrote."""
     try:
-        reader_names, records, reason = read_file(evidence)
+        reader_names, records, reason = read_file(evidence).split_unread_lists()[0]
     except WrittenEvidenceError:
         return reader_calls.FileResult((), [], None)
     if not set(reader_names).isdisjoint(reader_calls.WHOLE_FILE_READERS):
@@ -100,7 +102,7 @@ def read_oversized(beginning: Evidence, reason: str) -> reader_calls.FileResult:
     whole_lines = beginning._replace(text=beginning.text[: beginning.text.rfind("\n") + 1])
     reader = reader_calls.find_reader(whole_lines) if whole_lines.text else None
     if reader is None or not reader.by_beginning:
-        return reader_calls.FileResult((), [], reason)
+        return reader_calls.FileResult((), reader_calls.find_unread_list(whole_lines, None, []), reason)
     records, _ = reader_calls.run_reader(reader, whole_lines)
     return reader_calls.FileResult((reader.name,), records, f"only the beginning, which contains the facts, was read: {reason} in full")
 
@@ -125,6 +127,8 @@ def _read_once(evidence: Evidence) -> reader_calls.FileResult:
         return _read_text(evidence)
     # A reader for a log format needs the timestamps.
     without_timestamps, with_timestamps = _read_once(unwrap_text(stripped)), _read_text(evidence)
+    # The log of a package manager is no list of what is installed.
+    without_timestamps, _ = without_timestamps.split_unread_lists()
     return with_timestamps if len(with_timestamps.records) > len(without_timestamps.records) else without_timestamps
 
 
@@ -154,8 +158,9 @@ def _read_text(evidence: Evidence) -> reader_calls.FileResult:
         if result is not None:
             return result
     if reader is None:
-        return reader_calls.FileResult((), [], _explain_unknown_format(evidence))
+        return reader_calls.FileResult((), reader_calls.find_unread_list(evidence, None, []), _explain_unknown_format(evidence))
     records, reason = reader_calls.run_reader(reader, evidence)
+    records += reader_calls.find_unread_list(evidence, reader, records)
     return reader_calls.FileResult((reader.name,), records, reason)
 
 
@@ -246,6 +251,7 @@ def _is_better(retry: reader_calls.FileResult, first: reader_calls.FileResult) -
     """Whether a retry finds more, or as much without a problem. It never counts if one of the `WHOLE_FILE_READERS` took it."""
 
     def score(result: reader_calls.FileResult) -> tuple[int, bool]:
+        result, _ = result.split_unread_lists()
         count = sum(len(entry.names) + 1 if type(entry) is NameList else 1 for entry in result.records)
         return count, result.reason is None
 

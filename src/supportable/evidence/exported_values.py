@@ -76,7 +76,7 @@ def _write_doubt(doubt: UnclearInput, deployment: Deployment) -> Mapping[str, ob
     if doubt.possible_values:
         parts = {key: spell_values(values) for key, values in spell_doubt(doubt, deployment).items() if values}
         return {"words": doubt.typed or doubt.reason, **parts}
-    if doubt.obstacle is UnclearReason.LOST:
+    if doubt.obstacle in (UnclearReason.LOST, UnclearReason.UNREAD_LIST):
         return {"unknown": doubt.reason}
     return {"words": doubt.typed or doubt.source.file, "leaves_open": list(doubt.fields)}
 

@@ -13,11 +13,16 @@ from typing import NamedTuple
 from supportable.errors import EvidenceError, WrittenEvidenceError
 from supportable.evidence.readers import READERS, likely_readers, open_reader
 from supportable.evidence.readers.reader import Evidence, GroupName, Reader, ReaderOutput
+from supportable.facts.fact import UnclearInput
 
 WHOLE_FILE_READERS = ("deployment-file", "waiver-file", "collected-manifest")
 """The readers whose format counts only as a whole file, never as a part of pasted text."""
 OPTION_LINES = "pacemaker-option-lines"
 """The reader of single lines with Pacemaker's options."""
+PACKAGE_READERS = ("package-list", "sbom")
+"""A list that they read completely may still give no record."""
+_LINE_PICKERS = ("database-version", "sql-server-version")
+"""The readers that pick the lines about one product from any text."""
 
 
 class FileResult(NamedTuple):
@@ -26,6 +31,11 @@ class FileResult(NamedTuple):
     reader_names: tuple[str, ...]
     records: list[ReaderOutput]
     reason: str | None
+
+    def split_unread_lists(self) -> tuple[FileResult, list[UnclearInput]]:
+        """Return the result without the records of unread lists of software, and those records."""
+        lists = [entry for entry in self.records if isinstance(entry, UnclearInput) and entry.is_unread_list]
+        return self._replace(records=[entry for entry in self.records if entry not in lists]), lists
 
     def split_names(self) -> tuple[FileResult, list[str]]:
         """Return the result without the names of availability groups, and those names."""
@@ -79,6 +89,18 @@ def run_reader(reader: Reader, evidence: Evidence, lines_before: int = 0) -> tup
     except Exception as error:  # a failure in one file must not stop the others
         return records, f"its reader failed ({type(error).__name__}); please report this as a bug"
     return records, None
+
+
+def find_unread_list(evidence: Evidence, reader: Reader | None, records: list[ReaderOutput]) -> list[ReaderOutput]:
+    """Return a record if an output is a list of software that its reader, which gave `records`, did not read as one."""
+    if reader is not None:
+        is_understood = bool(records) and reader.name not in _LINE_PICKERS
+        if is_understood or reader.name in (*PACKAGE_READERS, *WHOLE_FILE_READERS):
+            return []
+    # Imported lazily for fast startup: most output is understood.
+    from supportable.evidence.readers.unread_lists import doubt_unread_list
+
+    return list(doubt_unread_list(evidence, {entry.source.line for entry in records}))
 
 
 def move_source(entry: ReaderOutput, file: str, lines_before: int) -> ReaderOutput:

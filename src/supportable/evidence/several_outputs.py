@@ -33,6 +33,7 @@ def read_outputs(file: str, outputs: Sequence[CommandOutput]) -> reader_calls.Fi
     records: list[ReaderOutput] = []
     reasons: list[str] = []
     unrecognised: list[CommandOutput] = []
+    unread_lists: list[ReaderOutput] = []
     for output, text, reader in _pair_with_readers(outputs):
         printed = output.text.strip()
         if changes_cluster(output.command):
@@ -42,24 +43,27 @@ def read_outputs(file: str, outputs: Sequence[CommandOutput]) -> reader_calls.Fi
         if not printed or _MISSING_FILE.fullmatch(printed):
             continue
 
+        output_records: list[ReaderOutput] = []
         if reader is not None and reader.name not in reader_calls.WHOLE_FILE_READERS:
             reader_names.append(reader.name)
             output_records, failure = reader_calls.run_reader(reader, text, output.lines_before)
-            output_records, limits = limit_to_proven(output, output_records, failure)
-            records.extend(reader_calls.move_source(entry, file, output.lines_before) for entry in output_records)
+            proven, limits = limit_to_proven(output, output_records, failure)
+            records.extend(reader_calls.move_source(entry, file, output.lines_before) for entry in proven)
             reasons += limits
         elif output.command and (cause := why_unread(output)):
             reasons.append(f"line {output.lines_before + 1}: {cause}")
         else:
             unrecognised.append(output)
+        for entry in reader_calls.find_unread_list(text, reader, output_records):
+            unread_lists.append(reader_calls.move_source(entry, file, output.lines_before))
 
     if records and not reader_names:
         # The records are all from commands that change the cluster.
         reader_names.append(reader_calls.OPTION_LINES)
     reasons += _explain_unrecognised(unrecognised, are_others_read=bool(reader_names))
     if not reader_names and not reasons:
-        return reader_calls.FileResult((), [], "none of the output in it has a recognised format")
-    return reader_calls.FileResult(tuple(dict.fromkeys(reader_names)), records, "; ".join(reasons) or None)
+        return reader_calls.FileResult((), unread_lists, "none of the output in it has a recognised format")
+    return reader_calls.FileResult(tuple(dict.fromkeys(reader_names)), records + unread_lists, "; ".join(reasons) or None)
 
 
 def _explain_unrecognised(outputs: Sequence[CommandOutput], *, are_others_read: bool) -> list[str]:

@@ -18,6 +18,8 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.facts.fact import PASTED_TEXT
 
 PASTED = PASTED_TEXT
+_TYPED_PROGRAMS_MAX = 5
+"""A person may type some lines such as `nginx 1.24`. More are a tool's list."""
 _WRAPPED_FROM = 65
 """A longer line was probably wrapped, so its sentence goes on in the next."""
 _PERSONAL = re.compile(r"(?i)(?:^|[.,;:] |\band )(?:i|we|our|my|it|they|both|this is|these are|wir)\b[ '\u2019]|\w\?$")
@@ -44,11 +46,12 @@ def split_text(text: str) -> BoxText:
     evidence = unwrap_text(Evidence(PASTED, text))
     if len(evidence.text) > PASTED_CHARS_MAX or is_document(evidence.text) or is_inventory(evidence.name, evidence.head):
         return BoxText(text, "")
-    result = read_file(evidence)
+    result, unread_lists = read_file(evidence).split_unread_lists()
     if not set(result.reader_names).isdisjoint(WHOLE_FILE_READERS):
         return BoxText(text, "")
     lines = {number: line.rstrip() for number, line in enumerate(text.split("\n"), 1) if line.strip()}
-    if not result.reader_names:
+    is_long_list = bool(unread_lists) and len(lines) > _TYPED_PROGRAMS_MAX
+    if not result.reader_names and not is_long_list:
         return _without_known_output(text, [line.strip().removeprefix("- ") for line in lines.values()])
     lines_with_records = {entry.source.line for entry in result.records}
     typed = [line for number, line in lines.items() if _is_typed(number, lines, has_record=number in lines_with_records)]

@@ -134,6 +134,8 @@ class UnclearReason(Enum):
     UNKNOWN_VALUE = "unknown-value"
     NEWER_RELEASE = "newer-release"
     """The value is a release that follows the known ones of its product."""
+    UNREAD_LIST = "unread-list"
+    """A list of software is in a form that no reader knows. No fact makes up for it."""
     MENTIONED = "mentioned"
     """A cell of an inventory gave no fact, but names a release that may run on the system."""
 
@@ -170,6 +172,10 @@ class UnclearInput(NamedTuple):
     def field(self) -> str:
         """The field to ask for."""
         return self.fields[0]
+
+    @property
+    def is_unread_list(self) -> bool:
+        return self.obstacle is UnclearReason.UNREAD_LIST
 
     @property
     def is_newer(self) -> bool:

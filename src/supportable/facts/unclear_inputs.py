@@ -46,7 +46,7 @@ def fields_without_default(deployment: Deployment) -> set[str]:
     # An unknown product has a row of its own, which says that it was not checked.
     values = [record for record in list_unread_values(deployment) if record.field not in _PRODUCTS]
     records = [record for record in (*list_unclear_inputs(deployment), *values) if not record.possible_values]
-    return {field for record in records for field in record.fields}
+    return {field for record in records if not record.is_unread_list for field in record.fields}
 
 
 def list_unread_values(deployment: Deployment) -> list[UnclearInput]:
@@ -60,6 +60,8 @@ def list_unread_values(deployment: Deployment) -> list[UnclearInput]:
 
 
 def _is_settled(record: UnclearInput, deployment: Deployment, half_read: Collection[Source]) -> bool:
+    if record.is_unread_list:
+        return False
     if record.service and _is_unused(record.service, deployment):
         return True
     if not record.possible_values:

@@ -192,6 +192,13 @@ def test_a_pasted_list_or_output_never_replaces_the_main_application_by_another_
     assert applications(console)[0] == "MariaDB 11.4"
 
 
+def test_an_unread_list_counts_until_one_is_read(console):
+    unread = "".join(f"program{number} 1.{number}-1\n" for number in range(9))
+    files = [("files", ("a.yaml", "deployment: shop\nos: RHEL 9\n")), ("files", ("pacman.txt", unread))]
+    assert console.send("POST", "/deployments", files=files, status=201)["answer"]["group"] == "unknown"
+    assert console.post("/deployments/shop/readings", pasted="nginx-1.20.1-22.el9.x86_64\n")["answer"]["group"] == "fine"
+
+
 def test_a_main_application_without_rules_is_kept_too(console):
     upload(console, "os: Windows Server 2022\nnodes: 2\napplication: Apache Tomcat 8.5\n", path="/deployments", name="shop")
     for pasted in ("software: [PostgreSQL 17]", "software: [nginx 1.18]"):

@@ -10,7 +10,7 @@ from supportable.answer.answer import describe_unchecked
 from supportable.answer.decision import Decision
 from supportable.answer.output.stack_words import is_unchecked_component, product_on_nodes
 from supportable.answer.parts import InHeadline, NotChecked
-from supportable.answer.status import SUPPORTED
+from supportable.answer.status import OPEN, SUPPORTED
 from supportable.facts.field_names import ORDINARY_PARTS, OS_PREFIX, SERVES
 from supportable.facts.fields import TOPICS
 from supportable.formatting.words import counted, joined, printable
@@ -26,6 +26,10 @@ def mention_not_checked(decision: Decision) -> Iterator[str]:
     typed_words = decision.typed_words
     if accepted := sum(item.accepted for item in typed_words.not_checked):
         yield f"{counted(accepted, 'item')} accepted unchecked"
+    # An open answer has the list as its reason.
+    leads_with_doubt = decision.status == OPEN and not decision.needs_action
+    if not leads_with_doubt and any(record.is_unread_list for record in decision.doubts):
+        yield "a list of software was not read"
     if typed_words.quoted and decision.status == SUPPORTED:
         shown = _fit_headline(typed_words.quoted)
         more = len(typed_words.quoted) - len(shown)

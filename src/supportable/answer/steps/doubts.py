@@ -31,14 +31,14 @@ class Doubt(NamedTuple):
 
 
 def find_doubts(normalised: Normalised, evaluated: Evaluated, review: OutcomeWithDefaults | None) -> tuple[Doubt, ...]:
-    """Return the doubts: lost configuration, other evidence, then words."""
+    """Return the doubts: lost configuration and unread lists of software, other evidence, then words."""
     known, records = normalised.context.known, evaluated.unsettled
-    lost_records = [record for record in records if record.obstacle is UnclearReason.LOST]
+    lost_records = [record for record in records if record.obstacle in (UnclearReason.LOST, UnclearReason.UNREAD_LIST)]
     if evaluated.ends_all_support:
         return tuple(map(Doubt, lost_records))
 
-    lost_fields = {record.field for record in lost_records}
-    without_meaning = [record for record in records if not record.possible_values]
+    lost_fields = {record.field for record in lost_records if record.obstacle is UnclearReason.LOST}
+    without_meaning = [record for record in records if not record.possible_values and record not in lost_records]
     unread_records = [record for record in without_meaning if record.field not in lost_fields]
     if review is None:
         # No rule says yet what is needed, and a file may show what the system is.

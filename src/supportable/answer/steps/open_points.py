@@ -105,6 +105,8 @@ def _put_doubts_first(questions: Sequence[OpenQuestion], assessment: RuleEvaluat
     doubt_questions = []
     asked_fields: set[str] = set()
     for record, _ in assessment.doubts:
+        if record.is_unread_list:
+            continue  # No reply would settle it.
         # No statement about all nodes settles words about one of them.
         is_about_one_node = bool(record.possible_values) and record.item is not None
         if record.field not in asked_fields and not is_about_one_node:

@@ -36,8 +36,8 @@ from supportable.policy.tables.release_dates import dated_releases
 
 def find_lone_machine(assessment: RuleEvaluation, status: Status, problems: Sequence[Problem]) -> LoneMachine | None:
     """Return the life cycles of a machine in support that is not known to be in a cluster. Its headline gives them first."""
-    # Such a headline reassures the user, so all evidence must have been read.
-    if problems or assessment.evaluated.missing_evidence or assessment.doubts:
+    # Such a headline reassures the user, so all evidence must have been read. An unread list only adds software, and takes the headline.
+    if problems or assessment.evaluated.missing_evidence or any(not doubt.record.is_unread_list for doubt in assessment.doubts):
         return None
     if not leads_with_life_cycle(status, assessment.context.known) or _is_too_new(assessment, status):
         return None

@@ -26,7 +26,7 @@ def review_typed_words(assessment: RuleEvaluation, status: Status) -> TypedWords
     vague_names = list_vague_programs(assessment)
     not_understood = (*typed_words.not_understood, *vague_names, *undated_names)
     typed_words = typed_words._replace(not_understood=not_understood, ambiguous=(*typed_words.ambiguous, *vague_names))
-    has_unchecked_input = stated.accepted or stated.unread_clauses or typed_words.not_understood
+    has_unchecked_input = stated.accepted or stated.unread_clauses or typed_words.not_understood or stated.unclear_inputs
     if not has_unchecked_input and status is not NOT_COVERED:
         return typed_words
     # Imported lazily for fast startup: most input is read and covered.

@@ -9,14 +9,16 @@ from supportable.names.acceptance import can_accept, is_among, name_statement, s
 
 
 def list_not_checked(assessment: RuleEvaluation) -> tuple[NotChecked, ...]:
-    """Return the accepted statements and features."""
+    """Return the lists of software that were not read, and the accepted statements and features."""
+    files = dict.fromkeys(record.source.file for record in assessment.stated.unclear_inputs if record.is_unread_list)
+    unread_lists = tuple(NotChecked(file, accepted=False) for file in files)
     if not assessment.stated.accepted:
-        return ()
+        return unread_lists
     names = list(assessment.normalised.accepted)
     names += [program.name for program in assessment.undated_programs if program.is_accepted]
     if review := assessment.assumed.outcome_with_defaults:
         names += review.completeness.accepted
-    return tuple(NotChecked(name, accepted=True) for name in dict.fromkeys(names))
+    return unread_lists + tuple(NotChecked(name, accepted=True) for name in dict.fromkeys(names))
 
 
 def list_acceptable(assessment: RuleEvaluation, status: Status) -> tuple[str, ...]:

@@ -17,9 +17,9 @@ from supportable.evidence.file_text import as_evidence, text_of_beginning
 from supportable.evidence.layouts.expected_items import describe_damaged, describe_lost_archive
 from supportable.evidence.opening.integrity import ManifestVerifier
 from supportable.evidence.pasted.unwrapping import unwrap_text
-from supportable.evidence.reader_calls import WHOLE_FILE_READERS, FileResult
+from supportable.evidence.reader_calls import PACKAGE_READERS, WHOLE_FILE_READERS, FileResult
 from supportable.evidence.readers import open_reader
-from supportable.evidence.readers.reader import Evidence, ReaderOutput, UnopenedFile
+from supportable.evidence.readers.reader import INSTALLED_PROGRAM, ConditionalObservation, Evidence, ReaderOutput, UnopenedFile
 from supportable.evidence.records import EvidenceRecords
 from supportable.facts.extras import KeyNotes, Remark
 from supportable.facts.fact import INFERRED, SPARE_COPY, THIS_MACHINE, ArchiveLoss, NodeReport, Source, UnclearInput, UnreadFile
@@ -130,7 +130,8 @@ class FileRecords:
                 if self._add_inventory(beginning):
                     continue
                 # Some formats have their facts at the start, as a server's log does.
-                result = read_oversized(beginning, member.reason)
+                result, unread_lists = read_oversized(beginning, member.reason).split_unread_lists()
+                self.unopened += unread_lists
                 self._add_records(beginning, result)
                 self.unread.append(UnreadFile(member.name, result.reason or member.reason))
                 if member.damaged_archive:
@@ -140,7 +141,17 @@ class FileRecords:
         # Of what this call has added, take back what came from files that do not match the manifest of our collector.
         verified = verifier.drop_unverified(self.found[first_found:], self.read[first_read:], self.unread[first_unread:])
         self.found[first_found:], self.read[first_read:], self.unread[first_unread:] = verified
+        if self.unopened:
+            self._drop_further_lists()
         return losses
+
+    def _drop_further_lists(self) -> None:
+        """Forget the unread lists of software in the bundles whose own list was read."""
+        read_lists = {file for file, readers in self.read if readers in PACKAGE_READERS}
+        read_lists |= {hint.source.file for hint in EvidenceRecords(self.found).about(INSTALLED_PROGRAM, ConditionalObservation)}
+        bundles = [entry for entry in self.found if type(entry) is NodeReport and entry.file_hashes and any(map(entry.holds, read_lists))]
+        for bundle in bundles:
+            self.unopened = [record for record in self.unopened if not (record.is_unread_list and bundle.holds(record.source.file))]
 
     def _add_unopened(self, file: UnopenedFile, beginning: str = "") -> None:
         """Record the fields that a skipped file might have shown."""
@@ -193,11 +204,14 @@ class FileRecords:
 
     def _add_file(self, evidence: Evidence) -> list[ReaderOutput]:
         """Read one whole file, keep the result, and return its records."""
-        result = read_file(evidence)
+        result, unread_lists = read_file(evidence).split_unread_lists()
+        self.unopened += unread_lists
         readers, records, fault = result
         if not readers and self._add_inventory(evidence):
             return []
-        self.remarks += _list_remarks(evidence, result, len(self.remarks))
+        if unread_lists and not records:
+            fault = f"it is a list of software in a form that is not read. {unread_lists[0].remedy.removesuffix('.')}"
+        self.remarks += _list_remarks(evidence, result, len(self.remarks), has_list=bool(unread_lists))
         self._add_records(evidence, result)
         if fault is not None:
             self.unread.append(UnreadFile(evidence.name, fault))
@@ -236,11 +250,11 @@ class FileRecords:
             self.found.append(record)
 
 
-def _list_remarks(evidence: Evidence, result: FileResult, count: int) -> Iterable[Remark]:
+def _list_remarks(evidence: Evidence, result: FileResult, count: int, *, has_list: bool) -> Iterable[Remark]:
     """Return the file's prose lines, up to `REMARKS_MAX` over all files. Earlier files gave `count` of them."""
     if result.reader_names == ("deployment-file",):
         return ()
     # Imported lazily for fast startup: a deployment file needs none of it.
     from supportable.evidence.opening.remarks import REMARKS_MAX, remarks_in
 
-    return islice(remarks_in(evidence, result), REMARKS_MAX - count) if count < REMARKS_MAX else ()
+    return islice(remarks_in(evidence, result, has_list=has_list), REMARKS_MAX - count) if count < REMARKS_MAX else ()

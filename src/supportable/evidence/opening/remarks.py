@@ -41,11 +41,14 @@ _COLUMN_GAP = re.compile(r"\t|   ")
 _SENTENCE_WORD = re.compile(r"(?i)\b(?:i|we|our|my|is|are|am|on|runs?|running|uses?|using|with|have|has|wir|ist|mit|auf|unter) ")
 
 
-def remarks_in(evidence: Evidence, result: FileResult) -> Iterator[Remark]:
-    """Yield the remarks in a file, given what the readers made of it. Secrets in them are redacted."""
+def remarks_in(evidence: Evidence, result: FileResult, *, has_list: bool = False) -> Iterator[Remark]:
+    """Yield the remarks in a file, given what the readers made of it, and whether it has an unread list of software.
+
+    Secrets in them are redacted.
+    """
     if not _may_have_remarks(evidence, result):
         return
-    has_output = bool(result.reader_names)
+    has_output = has_list or bool(result.reader_names)
     lines_with_facts = {entry.source.line for entry in result.records}
     heading = ""  # Set from a heading up to the next line that is not empty.
     section = ""  # The latest heading or introduction.
@@ -81,6 +84,9 @@ def remarks_in(evidence: Evidence, result: FileResult) -> Iterator[Remark]:
         is_sentence = _SENTENCE_WORD.search(text) and not _COLUMN_GAP.search(text)
         is_by_person = is_labelled or is_sentence or _LIST_ITEM.match(text)
         if has_output and not is_by_person:
+            continue
+        # `Microsoft System CLR Types for SQL Server 2014` may have a label in a list, and says nothing of a server.
+        if has_list and " for " in text:
             continue
         if not _first_words().isdisjoint(_WORD.findall(text.casefold())):
             yield Remark(redact_with_accounts(text), Source(evidence.name, number), is_labelled, redact_with_accounts(section))

@@ -85,6 +85,7 @@ _SHOWS_A_PART = re.compile(
     r"|get-mailboxdatabasecopystatus +(?! *(?:\||$)|(?:-identity +)?\* *(?:\||$)|-server +\S+ *(?:\||$))"
     r"|get-mailboxdatabase +[^ |][^|]*\|\s*get-mailboxdatabasecopystatus"  # Get-MailboxDatabase DB1 | Get-MailboxDatabaseCopyStatus
     r"|get-physicaldisk +[^ |]"  # Get-PhysicalDisk -CanPool $true
+    r"|^apt list\b.* --(?:manual-installed|upgrade?able)"
     r"|-replica\b",
     re.IGNORECASE,
 )

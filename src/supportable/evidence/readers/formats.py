@@ -55,6 +55,8 @@ _RELEASE_LINES = tuple(
 )  # fmt: skip
 
 FORMATS = (
+    # A deployment file may have `components` too.
+    Format("gathered.sbom", ('"bomFormat"', '"spdxVersion"', '"SPDXID"', '"pkg:')),
     Format("written.deployment_file", ANY_FILE),
     Format("gathered.collected_manifest", ("supportable/collected/",)),
     Format("windows.validation_report", ("Validation Report", "<html", "<HTML", "<Report", "MIME-Version")),
@@ -267,10 +269,10 @@ FORMATS = (
         (
             ".x86_64", ".noarch", ".aarch64", ".ppc64le", ".s390x", ".i686", "ii  ", "DISTRIBUTION", "  SUSE Linux Enterprise ",
             '{"name":', " is not installed", "bash\t", "pacemaker\t", "corosync\t", "patroni\t", "-server\t", "pve-manager\t",
-            "postgresql-",
+            "postgresql-", "/now ", ",now ", "Listing...", "| x86_64", "| noarch", " | package ",
         ),
         commands=(Command(_DEBIAN_PACKAGES, "dpkg-query.txt"), Command("rpm -qa", "rpm-qa.txt")),
-        programs=("dpkg", "rpm"),
+        programs=("dpkg", "rpm", "apt list", "dnf list", "yum list", "zypper se", "zypper search"),
     ),
     Format("gathered.ansible_facts", ("ansible_", "all_ipv", "os_family", "distribution_")),
     Format("gathered.puppet_facts", ("facterversion", "aio_agent_version", "is_virtual")),
@@ -448,7 +450,7 @@ POSSIBLE_FIRST_LINES = (
 POSSIBLE_FIRST_ROWS = re.compile(
     r"\S{1,255}(?:(?P<olsnodes>\t(?:Active|Inactive)\t)|(?P<drbd> role:)|(?P<ansible> \| SUCCESS => ))"
     r"|(?P<ip_address>[0-9]{1,4}: \S{1,60}: <)|(?P<property> *stonith-enabled[=:])|(?P<format_list>Name {1,60}: )"
-    r"|(?P<service>Running  |Stopped  )"
+    r"|(?P<package>\S{1,120}(?:/\S{0,400}now|\.(?:x86_64|noarch|aarch64)) +[0-9])|(?P<service>Running  |Stopped  )"
 )
 """The same for outputs that begin with a row."""
 

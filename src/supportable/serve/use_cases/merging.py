@@ -13,6 +13,7 @@ from supportable.ask.starter_file.writing import COMMANDS_HINT, is_saved_as_unkn
 from supportable.evidence.node_reports.later_reports import place_reports
 from supportable.evidence.plain_values import Answers, with_answers
 from supportable.evidence.read import Reading
+from supportable.evidence.reader_calls import PACKAGE_READERS
 from supportable.evidence.updating import with_reading
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, item_of, values_of
 from supportable.facts.extras import EvidenceExtras
@@ -122,7 +123,11 @@ def _merge_facts(
         # The evidence shows more than one machine's own facts, so "no cluster" is assumed no longer.
         earlier = without_assumed(earlier)
     sent_again = {file for file, _ in (*reading.read, *reading.unread)}
-    earlier = earlier._replace(unclear_inputs=tuple(record for record in earlier.unclear_inputs if record.source.file not in sent_again))
+    still_unclear = [record for record in earlier.unclear_inputs if record.source.file not in sent_again]
+    if _has_list_of_software(reading):
+        # The answer has asked for it in place of the one that was not read.
+        still_unclear = [record for record in still_unclear if not record.is_unread_list]
+    earlier = earlier._replace(unclear_inputs=tuple(still_unclear))
     if WORKLOAD_RELEASE in dict(list_entered_facts(new)) and WORKLOAD_RELEASE not in dict(list_entered_facts(earlier)):
         # The new release is from output outside any report, and the old one is not. Both are put on their nodes,
         # so that the output can contradict only the report of its own node.
@@ -139,6 +144,10 @@ def _merge_facts(
     typed = (*unrecognised, *list_requests(old), *new.parsed_phrases)
     merged = merged.with_programs((*_list_remaining_programs(earlier, merged, new, sent_again), *new.programs))
     return merged._replace(parsed_phrases=typed, collected=(*old.collected, *new.collected)), weighed.disputes
+
+
+def _has_list_of_software(reading: Reading) -> bool:
+    return bool(reading.deployment.programs) or any(name in readers for _, readers in reading.read for name in PACKAGE_READERS)
 
 
 def _list_remaining_programs(old: Deployment, merged: Deployment, new: Deployment, sent_again: Collection[str]) -> Iterator[Program]:

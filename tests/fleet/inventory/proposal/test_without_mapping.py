@@ -177,6 +177,16 @@ def test_a_folder_of_ansible_facts_gives_the_facts_of_each_file(tmp_path):
     assert [Path(skipped.place.file).name for skipped in report.set_aside] == ["c"]
 
 
+def test_the_packages_among_ansible_facts_are_installed_programs(command, tmp_path):
+    (folder := tmp_path / "facts").mkdir()
+    for name, version in {"nodejs": "16.20.2-1nodesource1", "postgresql-12": "12.22-1.pgdg24.04+1", "bash": "5.2-1"}.items():
+        facts = {"ansible_distribution": "Ubuntu", "ansible_distribution_version": "24.04", "packages": {name: [{"version": version}]}}
+        (folder / name).write_text(json.dumps(facts))
+    assert (
+        "Act now: 2. Ends soon: 0. Unknown: 0. Fine: 1." in command("fleet", "check", "facts", "--as-of", "2027-01-08", cwd=tmp_path).stdout
+    )
+
+
 def test_a_pack_brings_the_headers_of_a_new_tool(command, tmp_path):
     """Its mistakes are reported like any others in a vocabulary."""
     (tmp_path / "a.csv").write_text("Acme Agent,Endpoint Label,Rev\nx1,a,9.4\nx2,b,8.10\n")

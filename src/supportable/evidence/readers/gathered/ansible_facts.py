@@ -1,4 +1,4 @@
-"""Reads one host's Ansible facts (`ansible -m setup`): name, operating system, architecture, hypervisor or hardware, and domain.
+"""Reads one host's Ansible facts (`ansible -m setup`): name, operating system, architecture, hypervisor or hardware, domain and packages.
 
     db1 | SUCCESS => {"ansible_facts": {"ansible_hostname": "db1", "ansible_distribution": "RedHat",
                                         "ansible_distribution_version": "9.4"}}
@@ -14,6 +14,8 @@ import re
 from collections.abc import Iterator
 
 from supportable.errors import Place, UnreadableEvidence
+from supportable.evidence.readers.linux.package_lines import Package
+from supportable.evidence.readers.linux.package_list import read_packages
 from supportable.evidence.readers.naming import windows_releases
 from supportable.evidence.readers.naming.hypervisors import cloud_of_chassis, observe_platform
 from supportable.evidence.readers.naming.kernel_releases import observe_kernel
@@ -21,15 +23,25 @@ from supportable.evidence.readers.naming.linux_releases import ARCHITECTURES, DI
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.naming.names import observe_by_name
 from supportable.evidence.readers.naming.other_systems import release_or_unknown_os
-from supportable.evidence.readers.parsing.json_files import node_at, opens_object, read_json, scalar_at, with_source
+from supportable.evidence.readers.parsing.json_files import (
+    line_of,
+    node_at,
+    objects_in,
+    opens_object,
+    read_json,
+    scalar_at,
+    text_at,
+    with_source,
+)
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_by_table
-from supportable.evidence.readers.reader import Evidence, Reader
-from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, UnclearInput
+from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
+from supportable.evidence.readers.unread_lists import describe_unread_list
+from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, UnclearInput
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 
 # `db1 | SUCCESS => ` before the JSON.
 _PREFIX = re.compile(r"\A\s{0,80}[^\n{}\"]{1,300}(?:\|[^\n{}\"]{1,40})=>[ \t]*(?=\{)")
-_FACT = re.compile(r'"ansible_(?:os_family|distribution|hostname|system|system_vendor|architecture|facts|os_name)"\s{0,4}:')
+_FACT = re.compile(r'"ansible_(?:os_family|distribution|hostname|system|system_vendor|architecture|facts|facts\.packages|os_name)"\s{0,4}:')
 # `{{ ansible_facts | to_nice_json }}` drops the prefix. Other programs may use one of these names, so two are required.
 _UNPREFIXED = re.compile(
     r'"(all_ipv[46]_addresses|os_family|distribution_version|distribution_major_version|virtualization_role|gather_subset)"\s{0,4}:'
@@ -46,7 +58,7 @@ def recognises(evidence: Evidence) -> bool:
     return _FACT.search(head) is not None or len(set(_UNPREFIXED.findall(head))) > 1
 
 
-def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
+def read(evidence: Evidence) -> Iterator[ReaderOutput]:
     """Yield the observations; raise `UnreadableEvidence` for invalid JSON."""
     document = evidence._replace(text=_PREFIX.sub("", evidence.text))
     try:
@@ -56,8 +68,23 @@ def read(evidence: Evidence) -> Iterator[Observation | UnclearInput]:
         for entry in _host_facts(_intact_facts(document)):
             if isinstance(entry, UnclearInput) or entry.value is not ABSENT:
                 yield entry
+        if 'packages": {' in document.text:
+            yield describe_unread_list(Source(document.name, 1))
         raise
-    yield from _host_facts(node_at(tree, "ansible_facts") or tree)
+    facts = node_at(tree, "ansible_facts") or tree
+    yield from _host_facts(facts)
+    # The second key is what the module `debug` prints.
+    packages = node_at(facts, "packages") or node_at(facts, "ansible_facts.packages")
+    if isinstance(packages, YamlMapping):
+        yield from read_packages(_list_packages(packages), document.name)
+
+
+def _list_packages(packages: YamlMapping) -> Iterator[Package]:
+    """Yield the result of `ansible.builtin.package_facts`, which has a list of installed versions for each name."""
+    for name, versions in packages.pairs:
+        for entry in objects_in(versions):
+            version = "-".join(filter(None, (text_at(entry, "version"), text_at(entry, "release"))))
+            yield Package(line_of(name), name.text, version, text_at(entry, "arch"))
 
 
 def _intact_facts(document: Evidence) -> YamlMapping:

@@ -1,7 +1,7 @@
 """Reads the files that `ansible -m setup --tree FOLDER` writes, one for each host, as a table with a row for each file.
 
-Each file is read as the `check` command would read it. The columns are `Host` (the name of the file), `Operating system`, and one for each
-other field (property) that was found, by its full name, such as `nodes.virtual`.
+Each file is read as the `check` command would read it. The columns are `Host` (the name of the file), `Operating system`, `Software - Name`
+with the result of `package_facts`, and one for each other field (property) that was found, by its full name, such as `nodes.virtual`.
 """
 
 import json
@@ -11,9 +11,13 @@ from pathlib import Path
 from typing import Any
 
 from supportable.errors import Place, SupportableError
+from supportable.evidence.concluding.installed_programs import list_installed_programs
+from supportable.evidence.dispatch import read_file
+from supportable.evidence.file_text import as_evidence
 from supportable.evidence.read import read_files
 from supportable.evidence.readers.gathered.ansible_facts import READER
 from supportable.evidence.readers.reader import Evidence
+from supportable.evidence.records import EvidenceRecords
 from supportable.facts.derived import is_derived
 from supportable.facts.fact import spell_value
 from supportable.facts.field_names import OS_RELEASE
@@ -25,6 +29,8 @@ from supportable.fleet.inventory.report import InventoryTally
 from supportable.names import name_of
 
 _HOST, _SYSTEM = "Host", "Operating system"
+_PACKAGES = "Software - Name"
+"""The header and its cells are as GLPI writes them, so that the column is taken for a list of installed software."""
 _HEAD_BYTES = 1 << 16
 _BYTES_AT_MOST = 16 << 20
 _FILES_TRIED = 20
@@ -89,7 +95,8 @@ def _row_of(path: Path) -> dict[str, str]:
     """Return the cells for one file, or none if it has no facts about exactly one host."""
     try:
         with path.open("rb") as file:
-            reading = read_files({path.name: file.read(_BYTES_AT_MOST)})
+            data = file.read(_BYTES_AT_MOST)
+        reading = read_files({path.name: data})
     except OSError, SupportableError:
         return {}
     nodes = reading.deployment.nodes
@@ -102,5 +109,10 @@ def _row_of(path: Path) -> dict[str, str]:
     unknown_systems = [entry.typed for entry in reading.unrecognised if entry.field == OS_RELEASE]
     system = name_of(OS_RELEASE, release) if release is not None else "".join(unknown_systems[:1])
     cells = {field: spell_value(value) for field, value in values.items()}
+    if b'packages"' in data:
+        # With nothing resolved, the database that `check` takes for the main application is listed too.
+        records = EvidenceRecords(read_file(as_evidence(path.name, data)).records)
+        programs = list_installed_programs(records, resolved=EvidenceRecords(), written_files=())
+        cells[_PACKAGES] = "\n".join(" - ".join(filter(None, (program.name, program.version))) for program in programs)
     host = path.stem if path.suffix.lower() == ".json" else path.name
     return {_HOST: host, _SYSTEM: system, **cells} if system or cells else {}

@@ -1,0 +1,180 @@
+"""The same packages give the same answer in each form of list, and a list that no reader knows is never Fine."""
+
+import json
+import random
+from urllib.parse import quote
+
+import pytest
+
+from supportable.checking.check import check_reading
+from supportable.evidence.read import read_files
+from supportable.policy.question import PolicyQuery
+
+DAY = "2027-01-08"
+RHEL, UBUNTU = "deployment: a\nos: RHEL 9\n", "deployment: a\nos: Ubuntu 24.04\n"
+NO_CLUSTER = "nodes.cluster_software_installed"
+SYSTEM = ["bash", "coreutils", "glibc", *(f"lib{number}" for number in range(110)), "zlib"]
+
+
+def lines(form, above=""):
+    return lambda packages: above + "".join(form.format(name=name, version=version) + "\n" for name, version in packages)
+
+
+def ansible(packages):
+    facts = {}
+    for name, version in packages:
+        upstream, _, release = version.partition("-")
+        facts[name] = [{"name": name, "version": upstream, "release": release, "epoch": None, "arch": "x86_64", "source": "rpm"}]
+    return json.dumps({"ansible_facts": {"packages": facts}, "changed": False}, indent=1)
+
+
+def urls(packages):
+    return [
+        *(f"pkg:rpm/acme/{name}@{quote(version)}?arch=x86_64" for name, version in packages),
+        "pkg:npm/mongodb@3.6.0",
+        "pkg:pypi/redis@3.5",
+    ]
+
+
+def cyclonedx(packages):
+    tools = {"tools": {"components": [{"purl": "pkg:generic/nodejs@12.0.0"}]}}
+    nested = [{"name": "image", "components": [{"purl": url} for url in urls(packages)]}]
+    return json.dumps({"bomFormat": "CycloneDX", "metadata": tools, "components": nested}, indent=1)
+
+
+def spdx(packages):
+    entries = [{"supplier": "NOASSERTION", "externalRefs": [{"referenceType": "purl", "referenceLocator": url}]} for url in urls(packages)]
+    return json.dumps({"spdxVersion": "SPDX-2.3", "packages": entries})
+
+
+APT_WARNING = "\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\nListing...\n"
+YUM_PLUGINS = "Loaded plugins: product-id, subscription-\n              : manager\nThis system is not registered.\nInstalled Packages\n"
+ZYPPER_TITLES = "Daten des Repositories laden ...\n\nS  | Name | Typ | Version | Arch | Repository\n---+------+-----+---------+------+---\n"
+FORMS = {
+    "apt list --installed": lines("{name}/noble,now {version} amd64 [installed,automatic]", APT_WARNING),
+    "apt list -i": lines("{name}/now {version} amd64  [Installiert,aktualisierbar auf: 99.1-1]", "Auflistung… Fertig\n"),
+    "apt list": lines("{name}/noble 99.1-1 amd64 [upgradable from: {version}]", "Listing...\n"),
+    "dnf list installed": lines("{name}.x86_64      {version}     @appstream", "Installierte Pakete\n"),
+    "dnf list --installed": lines("{name}.x86_64 {version} updates-9-x", "Installed packages\n"),
+    "yum list installed": lines("{name}.x86_64\n          {version}\n               installed", YUM_PLUGINS),
+    "zypper search -i -s": lines("i+ | {name}  | Paket | {version} | x86_64 | (Systempakete)", ZYPPER_TITLES),
+    "cat facts.json": ansible,
+    "cat bom.json": cyclonedx,
+    "cat bom.spdx.json": spdx,
+}
+BILLS = (cyclonedx, spdx)
+ENDED = [("bash", "5.1.8-9"), ("nodejs", "16.20.2-1nodesource1"), ("mariadb-server", "1:10.5.27+maria~ubu2004-1")]
+
+
+def answer(files):
+    return check_reading(read_files(files), PolicyQuery(as_of=DAY, known=DAY)).answer
+
+
+def outcome(files):
+    result = answer(files)
+    return result.group, [(row.product, row.status, row.until) for row in result.stack]
+
+
+@pytest.mark.parametrize("command", FORMS)
+def test_each_form_gives_the_answer_of_dpkg(command):
+    expected = outcome({"a.yaml": UBUNTU, "list": lines("ii  {name}  {version}  amd64  text")(ENDED)})
+    text = FORMS[command](ENDED)
+
+    assert expected[0] == "act-now"
+    for variant in (text, f"[root@a ~]# {command}\n{text}\n[root@a ~]#\n", f"$ {command}\n{text}".replace("\n", "\r\n")):
+        assert outcome({"a.yaml": UBUNTU, "list": variant}) == expected
+    assert outcome({"a.yaml": UBUNTU, "list": FORMS[command](ENDED[:1])})[0] == "fine"
+
+
+@pytest.mark.parametrize("command", FORMS)
+def test_only_a_whole_list_of_a_package_manager_shows_what_is_missing(command):
+    def shown(names, prompt=""):
+        text = prompt + FORMS[command]([(name, "1.0-1") for name in names])
+        return read_files({"list": text}).deployment.node_views()[0].get(NO_CLUSTER)
+
+    assert shown(SYSTEM) is (None if FORMS[command] in BILLS else False)
+    assert shown(SYSTEM[:-1]) is shown(SYSTEM[1:]) is shown(SYSTEM, f"[root@a ~]# {command} | grep -v maker\n") is None
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "bash/noble,now 5.2-2 amd64 [installed]\nnodejs/nodistro 16.20.2-1nodesource1 amd64\n",
+        "nodejs/now 16.20.2-1nodesource1 amd64 [residual-config]\n",
+        "nodejs/nodistro,now 16.20.2-1nodesource1 amd64 [設定が残存]\n",
+        "Installed Packages\nbash.x86_64  5.1-9.el9  @baseos\nAvailable Packages\nnodejs.x86_64  2:16.20.2-1nodesource  nodesource\n",
+        "v  | nodejs | package | 16.20.2-1nodesource | x86_64 | a\n   | nodejs | package | 16.20.1-1nodesource | x86_64 | a\n",
+    ],
+)
+def test_what_is_not_installed_does_not_count(text):
+    reading = read_files({"list": text})
+    assert (reading.read, reading.deployment.programs) == ((("list", "package-list"),), ())
+
+
+def test_a_bill_only_suggests_its_system():
+    bill = json.dumps({"bomFormat": "CycloneDX", "components": [{"purl": "pkg:rpm/redhat/bash@4.2-1.el7?distro=rhel-7.9"}]})
+    assert answer({"bom.json": bill}).group == "act-now"
+    assert answer({"bom.json": bill, "a.yaml": RHEL}).group == "fine"
+
+
+PROGRAMS = [("Microsoft System CLR Types for SQL Server 2014", "12.0.2402.11"), ("Node.js", "16.20.2"), ("7-Zip 23.01 (x64)", "23.01")]
+PACKAGES = [("bash", "5.2.37"), ("nodejs", "16.20.2"), ("zlib", "1.3.1")]
+UNREAD = {
+    "wazuh": json.dumps({"data": {"affected_items": [{"name": name, "version": version} for name, version in PROGRAMS]}}),
+    "pacman": lines("{name} {version}-1")(PACKAGES),
+    "apk": lines("{name}-{version}-r0")(PACKAGES),
+    "pkg": lines("{name}-{version}_1      A program")(PACKAGES),
+    "snap": lines("{name}    {version}    1122   latest/stable  canonical  -", "Name    Version  Rev    Tracking  Publisher  Notes\n")(
+        PACKAGES
+    ),
+    "xml": lines("<component><name>{name}</name><version>{version}</version></component>", "<bom>\n")(PACKAGES),
+    "tag-value": lines("PackageName: {name}\nPackageVersion: {version}\n", "SPDXVersion: SPDX-2.3\n")(PROGRAMS),
+    "dnf 5 without its heading": lines("{name}.x86_64  {version}-1  updates")(PACKAGES),
+    "dnf, cut": lines("{name}.x86_64  {version}")(PACKAGES),
+    "windows": lines("{name};{version};Acme")(PROGRAMS),
+    "labels": lines("Program name: {name}\nProgram version: {version}\n")(PROGRAMS),
+    "beside a server": json.dumps([{"name": "MariaDB 11.8.2", "version": "11.8.2-MariaDB"}, {"name": "PHP", "version": "7.0.33"}]),
+    "bill, cut": cyclonedx(PACKAGES)[:-20],
+    "facts, cut": ansible(PACKAGES)[:-40],
+}
+
+
+@pytest.mark.parametrize("form", UNREAD)
+def test_a_list_that_is_not_read_is_left_out(form):
+    alone = answer({"a.yaml": RHEL})
+    session = f'[root@a ~]# cat /etc/os-release\nID="rhel"\nVERSION_ID="9.6"\nNAME="RHEL"\n[root@a ~]# list\n{UNREAD[form]}'
+    for files in ({"a.yaml": RHEL, "list": UNREAD[form]}, {"a.yaml": RHEL, "list": session}):
+        result = answer(files)
+        assert (alone.group, result.group) == ("fine", "unknown")
+        assert "`rpm -qa`" in result.headline
+        assert [item.words for item in result.typed_words.not_checked] == ["list"]
+        assert not any("SQL Server" in row.product for row in result.stack)
+        assert result.until is not None
+
+
+def test_an_unread_list_hides_no_end():
+    result = answer({"a.yaml": "deployment: a\nos: CentOS 7\n", "list": UNREAD["pacman"]})
+    assert result.group == "act-now"
+    assert "list of software" in result.headline
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Device  tps  kB_read/s\nsda  1.23  4.56\nsdb  0.01  2.00\nsdc  3.40  9.10\n",
+        "eth0  198.51.100.1\neth1  198.51.100.2\neth2  198.51.100.3\n",
+        "root  9.8G  1.2G  13% /\nhome  1.5T  1.1T  80% /home\nboot  1.0G  0.2G  20% /boot\n",
+        "".join(f"2026-01-01 10:00:0{number} status installed lib{number}:amd64 1.{number}-1\n" for number in range(10)) * 2,
+    ],
+)
+def test_other_numbers_are_no_list_of_software(text):
+    assert answer({"a.yaml": RHEL, "other": text}).group == "fine"
+
+
+@pytest.mark.parametrize("command", FORMS)
+def test_damage_never_breaks_a_reader(command):
+    chance, text = random.Random(command), FORMS[command](ENDED)
+    for _ in range(40):
+        place = chance.randrange(len(text))
+        damaged = text[:place] + chance.choice(["", "\n", '"', "[", "%", "|", " ", "null"]) + text[place + chance.randrange(9) :]
+        assert all("reader failed" not in entry.reason for entry in read_files({"list": damaged}).unread)
