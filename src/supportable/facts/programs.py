@@ -40,8 +40,6 @@ class Program(NamedTuple):
     """The one node that has it; empty for all nodes."""
     column: str = ""
     """The column that has it, if it is from an inventory."""
-    publisher: str | None = None
-    """Who built its package, if a list says so."""
 
     @property
     def full_name(self) -> str:

@@ -7,6 +7,6 @@
 | `presence`, `moves`, `sentences` | what the words around a name say, with the `wordings` of `presence.yaml` |
 | `ends`, `vendor_ends`, `standings` | when a release of the table of programs ends on a machine, and for its vendor |
 | `applications`, `main_application`, `side_applications` | which application is a system's main one |
-| `installer_names`, `sql_server_names` | which release an entry of a list of installed software is, or may be |
+| `installed`, `installer_names`, `sql_server_names` | which release an entry of a list of installed software is, and whose package |
 | `other_programs`, `cluster_software` | what a name may be that was only partly read |
 """

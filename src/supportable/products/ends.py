@@ -39,6 +39,9 @@ from supportable.program_dates.records import (
 )
 from supportable.program_dates.table import ProgramTable
 
+WINDOWS = "windows"
+"""How the id of each of its releases begins. It also stands for an unknown one."""
+
 
 class Machine(NamedTuple):
     """What decides whose date counts."""
@@ -63,7 +66,7 @@ class Machine(NamedTuple):
 def find_support(release: Release, machine: Machine, day: str, *, is_installed: bool = False) -> ProgramSupport:
     """Return the standing of a release on a machine. `is_installed` says that it is only known from a list of installed software."""
     match = _get_entry(release)._replace(origin=machine.find_origin(release.origin))
-    is_windows = machine.system is not None and machine.system.startswith("windows")
+    is_windows = machine.system is not None and machine.system.startswith(WINDOWS)
     if is_installed and match.product.is_generated and not is_windows:
         # Elsewhere it is nearly always the distribution's package, whatever the list calls it.
         return ProgramSupport(Standing.UNDATED, match.name)
@@ -89,8 +92,9 @@ def list_cycles(product: Product, day: str, *, within: Release | None = None) ->
 
 def is_undated_package(release: Release, machine: Machine, day: str) -> bool:
     """Return whether a distribution may ship a release, and we do not know for how long."""
-    is_unshipped = _is_unshipped(load_table(), _get_entry(release), machine.system)
-    return not is_unshipped and find_package_support(release, machine, day) is None
+    match = _get_entry(release)
+    is_vendors = not _may_be_distro_package(match, machine.system) or _is_only_vendors(load_table(), match, machine.system, day)
+    return not is_vendors and find_package_support(release, machine, day) is None
 
 
 def has_shipped_date(release: Release) -> bool:
@@ -175,9 +179,7 @@ def judge_match(table: ProgramTable, match: ProgramMatch, system: str | None, da
         return vendor_support
     if is_installed and product.is_system_tool:
         return ProgramSupport(Standing.UNDATED, vendor_support.release)
-    if _is_unshipped(table, match, system):
-        return vendor_support
-    if system is None and vendor_support.standing is Standing.ENDED and _is_older_than_all_packages(table, match, day):
+    if _is_only_vendors(table, match, system, day):
         return vendor_support
 
     distro_support = _find_distro_support(table, match, system, day)
@@ -207,13 +209,15 @@ def _raise_to_included(match: ProgramMatch, system: str | None) -> ProgramMatch:
 
 def _may_be_distro_package(match: ProgramMatch, system: str | None) -> bool:
     """Return whether a program can be a distribution's package at all."""
-    is_windows = system is not None and system.startswith("windows")
+    is_windows = system is not None and system.startswith(WINDOWS)
     return bool(match.product.packages) and match.origin is not Origin.VENDOR and not is_windows
 
 
-def _is_unshipped(table: ProgramTable, match: ProgramMatch, system: str | None) -> bool:
-    """Return whether a distribution is known not to ship this release, or this package of it."""
-    distribution = table.distributions.get(system) if system else None
+def _is_only_vendors(table: ProgramTable, match: ProgramMatch, system: str | None, day: str) -> bool:
+    """Return whether the distribution is known not to ship this release, or this package of it. Without a system, that is any."""
+    if system is None:
+        return _is_older_than_all_packages(table, match, day)
+    distribution = table.distributions.get(system)
     if distribution and distribution.marks_all and match.origin is Origin.UNMARKED:
         return True
     if distribution is None or match.product.id not in distribution.ships:

@@ -10,12 +10,12 @@ from collections.abc import Iterator, Sequence
 
 from supportable.answer.programs.judged import ProgramDates, SortedPrograms
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import DISTRIBUTION_PACKAGE, NODES, WORKLOAD_PRODUCT
+from supportable.facts.field_names import DISTRIBUTION_PACKAGE, NODES, OS_RELEASE, WORKLOAD_PRODUCT
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Presence, Program
 from supportable.products.applications import read_application
 from supportable.products.catalogue import Release, find_listed_program, is_appliance
-from supportable.products.ends import Machine, find_newest_in_place, find_support, is_undated_package
+from supportable.products.ends import WINDOWS, Machine, find_newest_in_place, find_support, is_undated_package
 from supportable.products.standings import Standing
 from supportable.program_dates.own_lists import is_listed_product
 
@@ -95,7 +95,12 @@ def list_releases_on(node: str, programs: Sequence[Program]) -> Iterator[Release
 def _list_machines(program: Program, stated: Deployment) -> dict[str, Machine]:
     """Return the nodes that have a program, by their names."""
     its_nodes = [node for node in stated.nodes if item_key(NODES, node.name) == item_key(NODES, program.node)]
-    return {node.name: Machine.from_facts(node.values) for node in its_nodes or stated.nodes} or {"": Machine()}
+    machines = {node.name: Machine.from_facts(node.values) for node in its_nodes or stated.nodes} or {"": Machine()}
+    # Which Windows it is does not matter: none has a distribution's packages.
+    vague_systems = [phrase.typed.casefold() for phrase in stated.parsed_phrases if phrase.is_unread and phrase.field == OS_RELEASE]
+    if vague_systems and all(WINDOWS in name for name in vague_systems):
+        return {name: machine._replace(system=machine.system or WINDOWS) for name, machine in machines.items()}
+    return machines
 
 
 def _is_undated_package(program: Program, stated: Deployment, as_of: str) -> bool:

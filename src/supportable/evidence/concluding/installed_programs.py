@@ -37,15 +37,8 @@ def list_installed_programs(records: EvidenceRecords, resolved: EvidenceRecords,
     installed = [hint for hint in program_hints if hint.source not in application_sources]
     if not installed:
         return []
-    # Imported lazily for fast startup: most evidence has no such list.
-    from supportable.products.installer_names import with_whole_name
-
     machines = MachineLookup(records, written_files)
-    programs = [
-        Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint), publisher=hint.publisher)
-        for hint in installed
-    ]
+    programs = [Program(str(hint.value), hint.source, Presence.INSTALLED, hint.written or "", machines.name(hint)) for hint in installed]
     # The entry of an instance's installer has an older build than the instance itself reports.
     reported = {entry.value for entry in resolved.about(WORKLOAD_RELEASE, Observation) if entry.source.file not in written_files}
-    named = map(with_whole_name, programs)
-    return [program for program in named if not reported or read_application(program.full_name).get(WORKLOAD_RELEASE) not in reported]
+    return [program for program in programs if not reported or read_application(program.full_name).get(WORKLOAD_RELEASE) not in reported]

@@ -54,8 +54,6 @@ class ConditionalObservation(NamedTuple):
     seen_on: str = THIS_MACHINE
     overrules: bool = False
     """Whether an `INSTALLED` hint counts although another source gives its field, because that source is of another node."""
-    publisher: str | None = None
-    """Of an installed program, as in `Program`."""
 
 
 class LinkAddresses(NamedTuple):

@@ -120,18 +120,13 @@ def assumption_in(mark: str) -> str | None:
     return unquote(mark.removeprefix(_ASSUMED_PREFIX)) if mark.startswith(_ASSUMED_PREFIX) else None
 
 
-def program_mark(
-    name: str, presence: Presence = Presence.RUNNING, *, version: str = "", node: str = "", column: str = "", publisher: str | None = None
-) -> str:
+def program_mark(name: str, presence: Presence = Presence.RUNNING, *, version: str = "", node: str = "", column: str = "") -> str:
     """Return the `|doubts` entry for a program.
 
     >>> program_mark("MySQL 8.0", Presence.MENTIONED, column="Role, use")
     'program:MySQL%208.0,,mentioned,,Role%2C%20use'
     """
-    parts = [name, version, presence.value, node, column]
-    if publisher:
-        parts.append(publisher)
-    return _PROGRAM_PREFIX + ",".join(quote(part, safe="") for part in parts)
+    return _PROGRAM_PREFIX + ",".join(quote(part, safe="") for part in (name, version, presence.value, node, column))
 
 
 def list_programs(doubts: str, source: Source = INVENTORY) -> list[Program]:
@@ -145,10 +140,8 @@ def _parse_program(mark: str) -> Program | None:
     """Return the program of a mark; `None` if the mark is of another kind."""
     if mark.startswith(_PROGRAM_PREFIX):
         # In a file that another tool wrote, a part may be missing or misspelt. The program then counts as running.
-        name, version, presence, node, column, publisher, *_ = map(unquote, f"{mark.removeprefix(_PROGRAM_PREFIX)},,,,,".split(","))
-        return (
-            Program(name, INVENTORY, _PRESENCES.get(presence, Presence.RUNNING), version, node, column, publisher or None) if name else None
-        )
+        name, version, presence, node, column, *_ = map(unquote, f"{mark.removeprefix(_PROGRAM_PREFIX)},,,,".split(","))
+        return Program(name, INVENTORY, _PRESENCES.get(presence, Presence.RUNNING), version, node, column) if name else None
     if mark.startswith(_OLD_MENTION_PREFIX):
         name, column, alone, *_ = map(unquote, f"{mark.removeprefix(_OLD_MENTION_PREFIX)},,".split(","))
         return Program(name, INVENTORY, Presence.RUNNING if alone else Presence.MENTIONED, column=column)

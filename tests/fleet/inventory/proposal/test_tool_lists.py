@@ -69,9 +69,10 @@ def read(path, mapping=None):
 
 def expect_installed(path, publisher):
     systems, left_out = read(path)
-    programs = {name: [(p.full_name, p.presence, p.publisher) for p in system.programs] for name, system in systems.items()}
+    programs = {name: [(p.full_name, p.presence) for p in system.programs] for name, system in systems.items()}
 
-    assert programs == {"app1": [("Node.js 18.20.4", "installed", publisher)], "app2": []}
+    expected = "Node.js 18.20.4 (vendor's package)" if publisher else "Node.js 18.20.4"
+    assert programs == {"app1": [(expected, "installed")], "app2": []}
     assert not left_out
     for system in systems.values():
         (node,) = system.nodes
@@ -125,18 +126,20 @@ def test_wazuhs_reply_has_its_rows_inside_and_counts_its_pages(tmp_path):
 
 def test_a_packages_release_and_vendor_reach_its_program(tmp_path):
     rows = [("a", "RHEL 9", "nginx", "1.24.0", "1.el9.ngx", "NGINX Packaging"), ("a", "RHEL 9", "bash", "5.1.8", "9.el9", "Red Hat")]
+    rows.append(("a", "RHEL 9", "haproxy", "2.4.22", "1.el9", "Fedora Project"))
     path = write_csv(tmp_path / "a.csv", "Host,OS,name,version,release,vendor", rows)
     mapping = BY_HOST + "  name: {names: products, with: version, release: release, publisher: vendor, installed: true}\n"
 
     for systems, _ in (read(path), read(path, mapping)):
-        assert [(p.name, p.version, p.publisher) for p in systems["a"].programs] == [("nginx", "1.24.0-1.el9.ngx", "NGINX Packaging")]
+        assert [p.full_name for p in systems["a"].programs] == ["HAProxy 2.4.22 (vendor's package)", "nginx 1.24.0-1.el9.ngx"]
 
 
 def test_the_maker_of_the_hardware_is_no_publisher(tmp_path):
-    rows = [("a", WINDOWS, name, version, "Dell Inc.") for name, version, _ in (NODE, TOOLS)]
+    # A cell that is the same in all rows describes the machine. This one would show if it were taken for the publisher.
+    rows = [("a", WINDOWS, name, version, "Node.js Foundation") for name, version, _ in (NODE, TOOLS)]
     systems, _ = read(write_csv(tmp_path / "a.csv", "Host,OS,DisplayName,DisplayVersion,Vendor", rows))
 
-    assert [program.publisher for program in systems["a"].programs] == [None]
+    assert [program.full_name for program in systems["a"].programs] == ["Node.js 18.20.4"]
 
 
 @pytest.mark.parametrize("key", ["release", "publisher"])

@@ -12,7 +12,8 @@ from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, ConditionalObservation
 from supportable.facts.fact import THIS_MACHINE, Source
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE
-from supportable.products.catalogue import find_listed_package
+from supportable.facts.programs import Presence, Program
+from supportable.products.catalogue import find_listed_package, find_listed_program
 from supportable.products.cut_names import may_begin_dated_name
 from supportable.program_dates.records import Origin
 
@@ -25,11 +26,14 @@ _NO_VERSIONS = ("Unknown", "< ", "> ")
 
 def hint_at_dated_package(name: str, version: str, source: Source, publisher: str | None = None) -> Iterator[ConditionalObservation]:
     """Yield the program of a package, if it has end dates. For a database that may be the main application, also whose it is."""
-    release = find_listed_package(name, version)
+    if find_listed_package(name, version) is None:
+        return
+    program = _name_program(Program(name, source, Presence.INSTALLED, version), publisher)
+    release = find_listed_package(program.name, program.version) or find_listed_program(program)
     # Every Linux has its own Python.
     if release is None or release.is_system_tool:
         return
-    yield ConditionalObservation(INSTALLED_PROGRAM, name, source, THIS_MACHINE, written=version, rank=INSTALLED, publisher=publisher)
+    yield ConditionalObservation(INSTALLED_PROGRAM, program.name, source, THIS_MACHINE, written=program.version, rank=INSTALLED)
     if release.product.has_rules:
         is_from_distribution = release.origin is Origin.DISTRIBUTION
         yield ConditionalObservation(DISTRIBUTION_PACKAGE, is_from_distribution, source, rank=INSTALLED, applications=(release.product.id,))
@@ -53,7 +57,16 @@ def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[Condi
             written = None if version.startswith(_NO_VERSIONS) else short_printable_text(version)
             source, publisher = Source(entry.file, cell.line, "installed programs"), entry.word("Publisher") or entry.word("Vendor")
             machine = machine_name(entry.word("PSComputerName"), entry.word("Node"))
-            hint = ConditionalObservation(INSTALLED_PROGRAM, shown_name, source, machine, written=written or "", rank=INSTALLED)
-            yield hint._replace(publisher=short_printable_text(publisher))
+            program = _name_program(Program(shown_name, source, Presence.INSTALLED, written or ""), publisher)
+            yield ConditionalObservation(INSTALLED_PROGRAM, program.name, source, machine, written=program.version, rank=INSTALLED)
     if cut_short:
         raise UnreadableEvidence("this entry is cut short, and may be a program that has ended", cut_short[0])
+
+
+def _name_program(entry: Program, publisher: str | None) -> Program:
+    """Return the program that an entry surely is. Any other entry stays as it is, to be counted or doubted."""
+    # Imported lazily for fast startup: most input has no program with end dates.
+    from supportable.products.installed import read_installed
+
+    reading = read_installed(entry, publisher)
+    return reading.program if reading and reading.is_sure else entry

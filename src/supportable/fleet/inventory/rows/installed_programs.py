@@ -20,10 +20,8 @@ from supportable.fleet.inventory.rows.unchecked_programs import find_reason
 from supportable.fleet.rows.normal_form import INVENTORY
 from supportable.fleet.rows.unchecked import Reason, UncheckedProgram
 from supportable.products.applications import write_program
-from supportable.products.catalogue import is_client_package
-from supportable.products.installer_names import read_entry
+from supportable.products.installed import read_installed
 from supportable.products.lists import LINE_BREAK
-from supportable.redaction.text import redact_with_accounts
 
 
 class _Entries(NamedTuple):
@@ -53,12 +51,12 @@ def take_installed(
                 for row in rows:
                     cluster_software.setdefault(row, []).append(name)
                 continue
-            program = _read_dated_program(column, name, version, tally)
+            program = _read_dated_program(column, name, version, publisher, tally)
             if program is None and is_placeholder(name):
                 continue
             tally.count_installed(column.name, name, is_dated=program is not None)
             if program:
-                programs.append(program._replace(presence=Presence.INSTALLED, column=column.name, publisher=_clean_publisher(publisher)))
+                programs.append(program._replace(presence=Presence.INSTALLED, column=column.name))
             elif skipped := _find_skipped(column, split_version(name, version, column)):
                 tally.add_unchecked([skipped], keys.take(rows).to_pylist())
             else:
@@ -85,11 +83,6 @@ def _list_entries(column: Column, texts: pyarrow.Array, table: pyarrow.RecordBat
     return _Entries(texts, versions, text_column(publishers), rows)
 
 
-def _clean_publisher(cell: str | None) -> str | None:
-    """Return the publisher as it may be stored: a package's maintainer has an email address."""
-    return None if cell is None or is_placeholder(cell) else redact_with_accounts(cell)
-
-
 def _find_skipped(column: Column, program: Program) -> UncheckedProgram | None:
     """Return a program that has dates, but to which the mapping gives another meaning."""
     mapped_name = next(filter(column.has_own_meaning, (program.full_name, program.name)), None)
@@ -98,15 +91,15 @@ def _find_skipped(column: Column, program: Program) -> UncheckedProgram | None:
     return UncheckedProgram(program.name, find_reason(column, mapped_name) or Reason.UNKNOWN, program.version)
 
 
-def _read_dated_program(column: Column, text: str, version: str | None, tally: InventoryTally) -> Program | None:
+def _read_dated_program(column: Column, text: str, version: str | None, publisher: str | None, tally: InventoryTally) -> Program | None:
     """Return the program that a text is or may be, or `None` if no end dates are known for it. The text may end with `version`."""
     as_typed = split_version(text, version, column)._replace(presence=Presence.INSTALLED)
     # The user's mapping may define the text itself (translated, unknown or absent), with or without its version.
     if mapped_text := next(filter(column.has_own_meaning, (text, as_typed.name)), None):
         facts = column.read(mapped_text).facts
         return write_program(facts, INVENTORY) if facts and WORKLOAD_RELEASE in facts else None
-    reading = read_entry(as_typed)
-    if reading is None or is_client_package(as_typed):
+    reading = read_installed(as_typed, publisher)
+    if reading is None:
         return None
     if reading.is_sure:
         return reading.program

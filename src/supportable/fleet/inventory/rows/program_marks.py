@@ -80,6 +80,4 @@ def _node_keys(nodes: Collection[str]) -> set[str]:
 
 
 def _write_mark(program: Program) -> str:
-    return program_mark(
-        program.name, program.presence, version=program.version, node=program.node, column=program.column, publisher=program.publisher
-    )
+    return program_mark(program.name, program.presence, version=program.version, node=program.node, column=program.column)
