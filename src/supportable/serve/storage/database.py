@@ -1,7 +1,8 @@
 """The database of the console (the web server), in a SQLite file or in PostgreSQL. `open_database` gives a `Database` for either.
 
 Statements are portable SQL with `?` placeholders. Where the two differ, say what you mean: order every list completely, put NULLS FIRST
-or LAST where a sorted column can be NULL, and use `lower()` with LIKE, which ignores case only in SQLite.
+or LAST where a sorted column can be NULL, and use `lower()` with LIKE, which ignores case only in SQLite. Read rows by column name,
+and give each computed column a name in lower case with AS.
 
 There is one writer at a time; in PostgreSQL, an advisory lock sees to that.
 """
@@ -14,7 +15,7 @@ from contextlib import AbstractContextManager, contextmanager
 from importlib.util import find_spec
 from pathlib import Path
 from sqlite3 import Row
-from typing import TYPE_CHECKING, Literal
+from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from supportable.errors import StoreError
 from supportable.files.installation import install_command
@@ -50,6 +51,11 @@ def to_storable(values: Iterable[object]) -> list[object]:
     return stored
 
 
+def from_row[Record: NamedTuple](kind: type[Record], row: Row, **converted: object) -> Record:
+    """Return a record whose fields come from the columns of the same names, except those that are given as `converted`."""
+    return kind._make(converted[field] if field in converted else row[field] for field in kind._fields)
+
+
 class Database:
     """An open database, for one thread. Reads see what is committed; writes are saved by `commit`. Text sorts by code point."""
 
@@ -66,6 +72,10 @@ class Database:
 
     def row(self, query: str, *values: object) -> Row | None:
         return next(iter(self.rows(query, *values)), None)
+
+    def records[Record: NamedTuple](self, kind: type[Record], query: str, *values: object) -> list[Record]:
+        """Return each row as a record; the query has a column for each of its fields."""
+        return [from_row(kind, row) for row in self.rows(query, *values)]
 
     def each(self, query: str, *values: object) -> Iterator[Row]:
         """Yield the rows of a large query as they are at one moment; in SQLite, writers wait until the last row is read."""
@@ -118,7 +128,7 @@ class Database:
 
     def setting(self, name: str) -> str:
         """Return a stored setting, such as the `origin` or the case `store` that the console last ran with; empty if it is not set."""
-        return next((str(row[0]) for row in self.rows("SELECT value FROM settings WHERE name = ?", name)), "")
+        return next((str(row["value"]) for row in self.rows("SELECT value FROM settings WHERE name = ?", name)), "")
 
     def set_setting(self, name: str, value: str) -> None:
         """Write a setting. Backups include settings, so it must not be a secret."""
@@ -129,7 +139,7 @@ class Database:
         self.begin()
         stem = id_from_name(name) or table[:-1]
         query = f"SELECT id FROM {table} WHERE tenant = 'local' AND id >= ? AND id < ?"  # noqa: S608 - one of two names
-        taken_ids = {row[0] for row in self.rows(query, stem, f"{stem}~")}
+        taken_ids = {row["id"] for row in self.rows(query, stem, f"{stem}~")}
         candidate, number = stem, 1
         while candidate in taken_ids:
             number += 1
