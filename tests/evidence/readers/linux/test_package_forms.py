@@ -2,6 +2,7 @@
 
 import json
 import random
+from datetime import UTC, datetime
 from urllib.parse import quote
 
 import pytest
@@ -9,6 +10,7 @@ import pytest
 from supportable.checking.check import check_reading
 from supportable.evidence.read import read_files
 from supportable.policy.question import PolicyQuery
+from team_server import bundle_of
 
 DAY = "2027-01-08"
 RHEL, UBUNTU = "deployment: a\nos: RHEL 9\n", "deployment: a\nos: Ubuntu 24.04\n"
@@ -150,6 +152,15 @@ def test_a_list_that_is_not_read_is_left_out(form):
         assert [item.words for item in result.typed_words.not_checked] == ["list"]
         assert not any("SQL Server" in row.product for row in result.stack)
         assert result.until is not None
+
+
+def test_a_bundle_needs_only_one_list_that_is_read():
+    def has_doubt(files):
+        bundle = bundle_of("a", {"snap.txt": UNREAD["snap"], **files}, datetime(2027, 1, 1, tzinfo=UTC))
+        return any(record.is_unread_list for record in read_files({"a.tar.gz": bundle}).deployment.unclear_inputs)
+
+    assert has_doubt({})
+    assert not has_doubt({"rpm-qa.txt": "bash-5.1.8-9.el9.x86_64\n"})
 
 
 def test_an_unread_list_hides_no_end():

@@ -84,7 +84,8 @@ def _list_packages(packages: YamlMapping) -> Iterator[Package]:
     for name, versions in packages.pairs:
         for entry in objects_in(versions):
             version = "-".join(filter(None, (text_at(entry, "version"), text_at(entry, "release"))))
-            yield Package(line_of(name), name.text, version, text_at(entry, "arch"))
+            # `origin` is that of apt's repository, such as `Ubuntu`.
+            yield Package(line_of(name), name.text, version, text_at(entry, "arch") or None, text_at(entry, "origin") or None)
 
 
 def _intact_facts(document: Evidence) -> YamlMapping:
