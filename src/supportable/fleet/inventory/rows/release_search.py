@@ -238,8 +238,9 @@ class ReleaseSearch:
         cell_facts: set[tuple[str, object]] = set()
         for number, column in enumerate(self._software_columns):
             if column in mapped_as:
-                cell_facts |= self._read_cached(number, text)
                 mentions = [mention for mention in mentions if not _reads_itself(column, mention)]
+                if mentions:
+                    cell_facts |= self._read_cached(number, text)
         return [mention for mention in mentions if not repeats_facts(mention.name, cell_facts)]
 
     def _read_cell(self, number: int, text: str | None) -> frozenset[tuple[str, object]]:
