@@ -128,6 +128,16 @@ def test_parts_other_programs_and_current_releases_change_nothing():
     assert [entry for entry in HARMLESS if check([entry]).group.value != "fine"] == []
 
 
+def test_an_installers_name_also_counts_where_it_was_copied_by_hand():
+    text = f"deployment: a\nos: {WINDOWS}\ncluster: none\nsoftware: [MongoDB 4.4.18 2008R2Plus SSL (64 bit)]\n"
+
+    assert list_ends(ADVISOR.check(read_files({"a.yaml": text}), as_of=DAY).answer) == ["2024-02-29"]
+
+
+def test_a_cut_name_is_no_sure_server():
+    assert not read_entry(Program("Microsoft SQL Server 2012 N...", Source("a.csv"), Presence.INSTALLED, "11.4")).is_sure
+
+
 def test_a_stored_entry_is_read_when_it_is_judged():
     stored = read_files({"a.yaml": f"deployment: a\nos: {WINDOWS}\ncluster: none\n"}).deployment
     entry = Program("IBM MQ (Installation1)", Source("a.csv"), Presence.INSTALLED, "9.1.0.5")

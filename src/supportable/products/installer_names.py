@@ -47,7 +47,11 @@ def read_entry(entry: Program) -> EntryReading | None:
     whole = _find_in_packs(entry) or _find_in_table(entry)
     reading = EntryReading(whole, is_sure=True) if whole else _read_longer_name(entry)
     # The packs read `Service Pack 2 for SQL Server 2016` as that release.
-    return None if reading is None or is_part_of_server(entry.full_name) else reading
+    if reading is None or is_part_of_server(entry.full_name):
+        return None
+    # A table may have cut off the word for a part: `Microsoft SQL Server 2012 N...`.
+    is_cut = entry.name.endswith(("...", "…")) and not _find_in_table(entry)
+    return reading._replace(is_sure=False) if is_cut else reading
 
 
 def with_whole_name(program: Program) -> Program:

@@ -16,9 +16,12 @@ _IGNORED = re.compile(
     r"""
       \((?:tm|r)\) | [®™]
     | (?<=[0-9])\ [^ ]+\ \(remove\ only\)     # Tomcat's installer adds the name of the service, which users choose.
+    | \(remove\ only\)
+    | (?<=[0-9])\ \([0-9.]+\)                 # a second number for the same release: "Erlang OTP 26.2 (14.2)"
     | \b(?:x64|x86(?:[_-]64)?|amd64|arm64|aarch64|win64|win32|(?:32|64)[ -]?bits?)\b
     | \b(?:sp|service\ pack|cu|build|patch|hotfix|fix\ pack|tr)\ ?[0-9]+[a-z]?\b(?!\.)
     | (?<=update)\ [0-9]+\b(?!\.)             # "Java 8 Update 381"
+    | \b2008r2plus\b                          # the oldest Windows for MongoDB's installer
     | -release-p[0-9]+\b                      # FreeBSD's patch level
     | \b(?:lts|ltsr|version|release|edition)\b
     | \ -\ [a-z]{2}-[a-z]{2}$                 # the language of Office

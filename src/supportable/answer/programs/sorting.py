@@ -45,8 +45,9 @@ def _has_rules(program: Program) -> bool:
         # Imported lazily for fast startup: most input has no such list.
         from supportable.products.installer_names import read_entry
 
-        if read_entry(program) is None:
-            return False  # It is only a part, or an update.
+        reading = read_entry(program)
+        if reading is None or not reading.is_sure:
+            return False  # It is, or may be, only a part or an update.
     is_own_appliance = is_listed_product(facts.get(WORKLOAD_PRODUCT)) and is_appliance(program.full_name)
     return bool(facts) and not is_own_appliance
 
