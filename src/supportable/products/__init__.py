@@ -8,5 +8,6 @@
 | `ends`, `vendor_ends`, `standings` | when a release of the table of programs ends on a machine, and for its vendor |
 | `applications`, `main_application`, `side_applications` | which application is a system's main one |
 | `installed`, `installer_names`, `sql_server_names` | which release an entry of a list of installed software is, and whose package |
+| `cut_names` | whether a name that a table has cut short may have end dates |
 | `other_programs`, `cluster_software` | what a name may be that was only partly read |
 """

@@ -6,10 +6,12 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
+from supportable import Advisor
 from supportable.evidence.dispatch import read_file
 from supportable.evidence.read import read_evidence
 from supportable.evidence.readers.reader import Evidence
 
+DATES = {"as_of": "2027-01-08", "known": "2027-01-08"}
 PROGRAMS = [("7-Zip 23.01 (x64)", "23.01"), ("Node.js", "16.20.2"), ("MySQL Server 5.7", "5.7.44"), ("Microsoft SQL Server 2012", "")]
 GUID = "{00000000-0000-4000-8000-000000000001}"
 
@@ -94,6 +96,39 @@ def test_wide_characters_take_two_columns(tmp_path):
 )
 def test_similar_output_is_no_list_of_installed_programs(text):
     assert read_file(Evidence("saved.txt", text)).records == []
+
+
+def check(tmp_path, text: str):
+    (tmp_path / "saved.txt").write_text(text)
+    (tmp_path / "app1.yaml").write_text("deployment: app1\nos: Windows Server 2022\n")
+    return Advisor().check([tmp_path / "saved.txt", tmp_path / "app1.yaml"], **DATES)
+
+
+def misread_winget(programs) -> str:
+    return winget(programs).encode().decode("cp850")
+
+
+@pytest.mark.parametrize("write", [get_package, winget, misread_winget])
+@pytest.mark.parametrize(
+    ("name", "version", "group"),
+    [
+        ("Microsoft SQL Server 2012 Native Client", "11.4.7462.6", "unknown"),
+        ("Eclipse Temurin JDK with Hotspot 19.0.2+7 (x64)", "19.0.2.7", "unknown"),
+        ("Microsoft Windows Desktop Runtime - 6.0.36 (x64)", "48.144.23186", "unknown"),
+        ("Microsoft Visual C++ 2015 x64 Minimum Runtime", "14.0.23026", "fine"),
+    ],
+)
+def test_a_cut_name_is_never_a_match_and_never_hides_a_product(tmp_path, write, name, version, group):
+    advice = check(tmp_path, write([(name, version), PROGRAMS[0]]))
+
+    assert advice.answer.group == group
+    assert ("Format-List" in advice.render()) == (group == "unknown")
+
+
+def test_a_wrapped_name_is_cut_too(tmp_path):
+    text = get_package([("Microsoft SQL Server 2012", "11.4.7462.6")], ("Native Client", "", "", ""))
+
+    assert check(tmp_path, text).answer.group == "unknown"
 
 
 @settings(max_examples=100, deadline=None)

@@ -6,11 +6,11 @@ Windows lists far fewer programs, and all are kept, so that a user's own dates c
 
 from collections.abc import Iterable, Iterator
 
-from supportable.errors import Place, UnreadableEvidence
 from supportable.evidence.readers.naming.machines import machine_name, short_printable_text
 from supportable.evidence.readers.parsing.clixml_objects import PowerShellObject
 from supportable.evidence.readers.reader import INSTALLED, INSTALLED_PROGRAM, ConditionalObservation
-from supportable.facts.fact import THIS_MACHINE, Source
+from supportable.evidence.readers.unread_lists import describe_unread_list
+from supportable.facts.fact import THIS_MACHINE, Source, UnclearInput
 from supportable.facts.field_names import DISTRIBUTION_PACKAGE
 from supportable.facts.programs import Presence, Program
 from supportable.products.catalogue import find_listed_package, find_listed_program
@@ -18,6 +18,8 @@ from supportable.products.cut_names import may_begin_dated_name
 from supportable.program_dates.records import Origin
 
 _DOTS = ("...", "…")
+_CUT_REASON = "a list of software cuts names short, and one may be a program that has ended"
+_CUT_REMEDY = "Replace it with the output of `Get-Package | Format-List Name, Version, ProviderName` in Windows PowerShell."
 _PROVIDERS_OF_NO_PROGRAMS = ("msu", "PowerShellGet", "NuGet")
 """`Get-Package` also lists Windows updates, PowerShell modules and libraries."""
 _NO_VERSIONS = ("Unknown", "< ", "> ")
@@ -39,12 +41,12 @@ def hint_at_dated_package(name: str, version: str, source: Source, publisher: st
         yield ConditionalObservation(DISTRIBUTION_PACKAGE, is_from_distribution, source, rank=INSTALLED, applications=(release.product.id,))
 
 
-def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[ConditionalObservation]:
+def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[ConditionalObservation | UnclearInput]:
     """Yield the programs of the registry's `Uninstall` keys, of `Win32_Product`, `Get-Package` or winget.
 
-    `Microsoft SQL Server 2012 Nat...` may be the server or a client. For such an entry, raise `UnreadableEvidence` after the others.
+    `Microsoft SQL Server 2012 Nat...` may be the server or a client. With such an entry, the list counts as not read in full.
     """
-    cut_short: list[Place] = []
+    cut_short: list[Source] = []
     for entry in entries:
         key = "DisplayName" if "DisplayName" in entry.names else "Name"
         name, cell, version = entry.word(key), entry.get(key), entry.word("DisplayVersion") or entry.word("Version")
@@ -52,7 +54,7 @@ def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[Condi
             continue
         is_cut = name.endswith(_DOTS) or version.endswith(_DOTS)
         if is_cut and may_begin_dated_name(name):
-            cut_short.append(Place(entry.file, cell.line))
+            cut_short.append(Source(entry.file, cell.line))
         elif shown_name := short_printable_text(name):
             written = None if version.startswith(_NO_VERSIONS) else short_printable_text(version)
             source, publisher = Source(entry.file, cell.line, "installed programs"), entry.word("Publisher") or entry.word("Vendor")
@@ -60,7 +62,7 @@ def list_windows_programs(entries: Iterable[PowerShellObject]) -> Iterator[Condi
             program = _name_program(Program(shown_name, source, Presence.INSTALLED, written or ""), publisher)
             yield ConditionalObservation(INSTALLED_PROGRAM, program.name, source, machine, written=program.version, rank=INSTALLED)
     if cut_short:
-        raise UnreadableEvidence("this entry is cut short, and may be a program that has ended", cut_short[0])
+        yield describe_unread_list(cut_short[0])._replace(reason=_CUT_REASON, remedy=_CUT_REMEDY)
 
 
 def _name_program(entry: Program, publisher: str | None) -> Program:
