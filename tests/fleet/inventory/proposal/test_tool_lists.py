@@ -134,6 +134,13 @@ def test_a_packages_release_and_vendor_reach_its_program(tmp_path):
         assert [p.full_name for p in systems["a"].programs] == ["HAProxy 2.4.22 (vendor's package)", "nginx 1.24.0-1.el9.ngx"]
 
 
+def test_defenders_names_are_read_with_spaces_and_their_vendor(tmp_path):
+    entries = [("http_server", "2.2.34.0", "apache"), ("office_2016_language_pack", "16.0.4266.1001", "microsoft")]
+    systems, _ = read(write_csv(tmp_path / "a.csv", HEADERS["Defender"], [("a", "WindowsServer2022", *entry, "") for entry in entries]))
+
+    assert [program.name for program in systems["a"].programs] == ["apache http server"]
+
+
 def test_the_maker_of_the_hardware_is_no_publisher(tmp_path):
     # A cell that is the same in all rows describes the machine. This one would show if it were taken for the publisher.
     rows = [("a", WINDOWS, name, version, "Node.js Foundation") for name, version, _ in (NODE, TOOLS)]

@@ -4,6 +4,7 @@ An entry that is, or may be, a release with end dates is recorded as installed.
 Any other is only counted: it changes no result, and a machine has hundreds.
 """
 
+import re
 from typing import Any, NamedTuple
 
 from supportable.facts.field_names import WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -22,6 +23,8 @@ from supportable.fleet.rows.unchecked import Reason, UncheckedProgram
 from supportable.products.applications import write_program
 from supportable.products.installed import read_installed
 from supportable.products.lists import LINE_BREAK
+
+_LOWER_CASE_WORD = re.compile(r"[^\sA-Z]+")
 
 
 class _Entries(NamedTuple):
@@ -46,8 +49,7 @@ def take_installed(
         programs = []
         # Beside its version, a text is one name, whatever commas it has.
         for name in filter(None, [column.rename(text)] if version or column.version_column else column.split(text)):
-            facts = column.read(name).whole
-            if facts and WORKLOAD_PRODUCT not in facts:  # Such as `Pacemaker`, which is read later like any other cell.
+            if _is_cluster_software(column, name, version):  # Such as `Pacemaker`, which is read later like any other cell.
                 for row in rows:
                     cluster_software.setdefault(row, []).append(name)
                 continue
@@ -83,6 +85,13 @@ def _list_entries(column: Column, texts: pyarrow.Array, table: pyarrow.RecordBat
     return _Entries(texts, versions, text_column(publishers), rows)
 
 
+def _is_cluster_software(column: Column, text: str, version: str | None) -> bool:
+    if version and not column.has_own_meaning(text):
+        return False  # No name of cluster software has a version, and reading each entry is slow.
+    facts = column.read(text).whole
+    return bool(facts and WORKLOAD_PRODUCT not in facts)
+
+
 def _find_skipped(column: Column, program: Program) -> UncheckedProgram | None:
     """Return a program that has dates, but to which the mapping gives another meaning."""
     mapped_name = next(filter(column.has_own_meaning, (program.full_name, program.name)), None)
@@ -98,10 +107,22 @@ def _read_dated_program(column: Column, text: str, version: str | None, publishe
     if mapped_text := next(filter(column.has_own_meaning, (text, as_typed.name)), None):
         facts = column.read(mapped_text).facts
         return write_program(facts, INVENTORY) if facts and WORKLOAD_RELEASE in facts else None
-    reading = read_installed(as_typed, publisher)
+    readings = (read_installed(as_typed._replace(name=name), publisher) for name in _list_spellings(as_typed.name, publisher))
+    reading = next(filter(None, readings), None)
     if reading is None:
         return None
     if reading.is_sure:
         return reading.program
     # The answer quotes a possible match, so its other words must be harmless.
     return as_typed if is_shown(tally.show(as_typed.name, text)) else as_typed._replace(name=f"{reading.program.name} with other words")
+
+
+def _list_spellings(name: str, publisher: str | None) -> list[str]:
+    """Return the names to try for an entry. Defender writes it in lower case and with underscores, and its vendor apart.
+
+    >>> _list_spellings("http_server", "apache"), _list_spellings("node_exporter", "Red Hat, Inc.")
+    (['http server', 'apache http server'], ['node_exporter'])
+    """
+    if publisher is None or not _LOWER_CASE_WORD.fullmatch(name + publisher):
+        return [name]
+    return [text.replace("_", " ") for text in (name, f"{publisher} {name}")]
