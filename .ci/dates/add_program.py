@@ -1,4 +1,4 @@
-"""`make program`: adds a product of endoflife.date to the table of programs: its name, its cycles, and its place in the docs."""
+"""`make program`: gives a product of endoflife.date a hand-written entry, in place of its generated one."""
 
 import argparse
 import re
@@ -7,11 +7,13 @@ from pathlib import Path
 
 import yaml
 from clones import ENDOFLIFE, ROOT, open_clone
+from generate_programs import FILE, read_entries, write_entries
 
 from supportable.authoring.importing.life_cycle_history import FRONT_MATTER
 from supportable.authoring.importing.life_cycle_products import DATED_PRODUCTS
 from supportable.authoring.sources.checkouts import Checkout
 from supportable.errors import SupportableError
+from supportable.program_dates.generated import generated_table
 from supportable.program_dates.loading import DATA
 from supportable.program_dates.records import ProductCycles, ProgramProduct
 from supportable.program_dates.renewing import LOADER, read_cycles, read_life_cycles, write_life_cycles
@@ -36,7 +38,7 @@ def main() -> str | None:
         return str(error)
     write_program(product, life_cycle, DATA, PAGE)
     print(f"Added {product.title}, with {len(life_cycle.cycles)} releases as of {life_cycle.as_of}.")
-    print(f"Add its other names and its packages at the end of {(DATA / 'products.yaml').relative_to(ROOT)}. Then run:")
+    print(f"Its names and packages now count everywhere. Check them in {(DATA / 'products.yaml').relative_to(ROOT)}. Then run:")
     print(f'  supportable ask "When does {product.title} {life_cycle.cycles[0].name} end?"\n  pytest tests/program_dates')
     return None
 
@@ -48,7 +50,8 @@ def read_program(name: str, vendor: str, clone: Checkout) -> tuple[ProgramProduc
     if front_matter is None:
         raise SupportableError(f"endoflife.date has no file `products/{name}.md`", hint=f"give the name of its file, as in `{EXAMPLE}`")
     entry = yaml.load(front_matter[1], LOADER)  # noqa: S506 - it makes only text, lists and mappings
-    product = ProgramProduct(name, entry["title"], vendor)
+    generated = generated_table().products.get(name)
+    product = ProgramProduct(name, generated.title if generated else entry["title"], vendor)
     in_packs = {dated.file or dated.name for dated in DATED_PRODUCTS.values()}
     if name in in_packs or name in shipped_table().products or shipped_table().has_name(product.title):
         raise SupportableError(f"{product.title} already has dates", hint="`make dates` renews them")
@@ -62,8 +65,13 @@ def read_program(name: str, vendor: str, clone: Checkout) -> tuple[ProgramProduc
 
 def write_program(product: ProgramProduct, life_cycle: ProductCycles, data: Path, page: Path) -> None:
     """Add a product to the files in the folder `data`, and to the row "others" of the page's table."""
+    generated = read_entries(data / FILE)
+    # Its names and packages stay, so that nothing that was found is lost.
+    entry = {"title": product.title, **generated.pop(product.id, {}), "vendor": product.vendor}
+    entry.pop("is_only_named", None)
+    write_entries(generated, data)
     with (data / "products.yaml").open("a", encoding="utf-8") as file:
-        yaml.safe_dump({product.id: {"title": product.title, "vendor": product.vendor}}, file, allow_unicode=True, sort_keys=False)
+        yaml.safe_dump({product.id: entry}, file, allow_unicode=True, sort_keys=False)
     life_cycles = read_life_cycles((data / "cycles.yaml").read_text(encoding="utf-8"))
     (data / "cycles.yaml").write_text(write_life_cycles(life_cycles | {product.id: life_cycle}), encoding="utf-8")
     text = page.read_text(encoding="utf-8")

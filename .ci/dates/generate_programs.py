@@ -117,7 +117,7 @@ def with_overlay(product: ProgramProduct) -> ProgramProduct:
     is_packaged = not product.is_appliance and product.id not in read_overlay()["never_packaged"]
     return product._replace(
         title=title,
-        vendor=product.vendor or f"the makers of {product.title}",
+        vendor=product.vendor or f"the {product.title} team",
         names=tuple(name for name in names if name not in ordinary and parse_name(name) != parse_name(title)),
         ordinary_names=tuple(ordinary),
         packages=(product.packages or (product.id,)) if is_packaged else (),

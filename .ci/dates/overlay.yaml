@@ -1,6 +1,6 @@
 # What `generate_programs.py` cannot take from endoflife.date. After an edit, run `make dates`.
 
-# The tags of the source that name a vendor. A product without one is by "the makers of" its title.
+# The tags of the source that name a vendor. A product without one has a name such as "the Drupal team".
 vendors:
   adobe: Adobe
   alibaba: Alibaba
@@ -39,6 +39,10 @@ left_out:
   - windows-nano-server
   - windows-powershell
   - windows-server-core
+  # A pack has its releases and its upgrades, and Proxmox and Red Hat maintain builds of their own.
+  - ceph
+  # Nearly every kernel is a distribution's.
+  - linux-kernel
   # Releases that are more than numbers, such as 4.9-lts, outlast the plain ones. `policy import-dates` tells them apart.
   - mule-runtime
   - nutanix-prism
@@ -77,7 +81,6 @@ products:
   proxmox-datacenter-manager: {is_appliance: true}
   proxmox-mail-gateway: {is_appliance: true}
   kde-plasma: {is_appliance: false}
-  linux-kernel: {is_appliance: false}
   # On Windows, the name is that of a client, a tool or a library
   apache-subversion: {is_only_named: true}
   duckdb: {is_only_named: true}

@@ -6,6 +6,7 @@ import sys
 from pathlib import Path
 
 from clones import ENDOFLIFE, ROOT, open_clone
+from generate_programs import generate_programs
 from red_hat import ROADMAP, renew_distributions
 
 from supportable.errors import SupportableError
@@ -48,6 +49,9 @@ def renew_from(repository: str, clones: Path | None, *, confirmed: bool) -> bool
     if repository == ROADMAP:
         print(renew_distributions(clone))
         return True
+    if repository == ENDOFLIFE:
+        # First, so that the update does not miss the products that are gone.
+        print(generate_programs(clone), flush=True)
     update = ["policy", "update", "--dates", clone.folder.resolve(), "--full", "--into", "src/supportable/packs"]
     if confirmed:
         update.append("--yes")

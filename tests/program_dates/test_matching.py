@@ -34,7 +34,8 @@ NAMED = {
     ("Oracle JDK 1.7.0_80", ""): "Oracle Java 1.7.0",
     ("HashiCorp Vault 1", ""): "HashiCorp Vault 1",
     ("F5 BIG-IP 17.1.2", ""): "BIG-IP 17.1.2",
-    ("NetApp Release 9.14.1P3", ""): None,
+    ("NetApp Release 9.14.1P3", ""): "ONTAP 9.14.1",
+    ("FortiOS v7.2.8 build1639 (GA.M)", ""): "FortiOS 7.2.8",
     ("NetApp ONTAP 9.14.1P3", ""): "ONTAP 9.14.1",
     ("Tomcat", ""): "Apache Tomcat",
     # As Windows lists them. The column counts only if the name has no version, or if it continues the name.

@@ -97,6 +97,13 @@ class RunningFreePhase(NamedTuple):
     covers: str
 
 
+class EndedActiveSupport(NamedTuple):
+    """A release for which no end is announced, although its active support is over. The source may give no `day`."""
+
+    release: str
+    day: str | None
+
+
 class PossibleEdition(NamedTuple):
     """An edition with extended support, which the nodes may run. It lasts `until` a day, or a rule says that it has `ended`."""
 
@@ -215,6 +222,7 @@ class Caveats(NamedTuple):
     is_missing_witness_unchecked: bool = False
     ended_fixes: tuple[EndedFixes, ...] = ()
     free_phases: tuple[RunningFreePhase, ...] = ()
+    ended_active_support: tuple[EndedActiveSupport, ...] = ()
     editions: tuple[PossibleEdition, ...] = ()
     open_releases: tuple[OpenRelease, ...] = ()
     invalid_waivers: tuple[InvalidWaiver, ...] = ()

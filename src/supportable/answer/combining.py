@@ -171,6 +171,7 @@ def _join(decisions: Sequence[Decision]) -> Decision:
             bought_ahead=_union(decision.caveats.bought_ahead for decision in decisions),
             ended_fixes=_union(decision.caveats.ended_fixes for decision in decisions),
             free_phases=_union(decision.caveats.free_phases for decision in decisions),
+            ended_active_support=_union(decision.caveats.ended_active_support for decision in decisions),
         ),
         typed_words=_join_words([decision.typed_words for decision in decisions]),
         details=_join_details([decision.details for decision in decisions]),

@@ -29,7 +29,7 @@ from supportable.evidence.phrases.features import read_words
 from supportable.names import issuer_name
 from supportable.names.keys import label
 from supportable.policy.engine.topics import is_topic_pack
-from supportable.products.catalogue import find_product, find_release
+from supportable.products.catalogue import find_generated_product, find_product
 from supportable.products.sentences import find_asked_name
 from supportable.search.index import NoFullTextSearchError
 from supportable.search.query import words_of
@@ -43,7 +43,7 @@ _BEST_HITS = LEADING_HITS - 1
 def choose_reply(asked: JudgedQuestion, verdict: Reply, today: str) -> Reply:
     """Return the first kind of reply that fits a question. `verdict` is the engine's reply, which may not be what was asked."""
     name = find_asked_name(asked.parsed.typed)
-    is_dated = name is not None and bool(find_product(name) or find_release(name, is_software=True))
+    is_dated = name is not None and bool(find_product(name) or find_generated_product(name))
     if name and not is_dated and is_unknown_program(name) and not _has_rule_on(name, asked):
         # 0. No rules at all: "When does WebLogic 12.2.1.4 end?"
         undated = Decision(OPEN, asked.decision.as_of, about=POINT, headline_subject=LifeCycle(name))

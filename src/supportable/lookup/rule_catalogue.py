@@ -17,7 +17,7 @@ from supportable.facts.fields import FIELDS
 from supportable.facts.truth import TRUE
 from supportable.names import issuer_called, name_of, parse_names
 from supportable.policy.engine.clauses import Clause, Pack, TopicRule, fields_read
-from supportable.products.catalogue import Product, Release, find_product, find_release
+from supportable.products.catalogue import Product, Release, find_generated_product, find_product, find_release
 from supportable.products.find import find_releases
 from supportable.search.entries import IndexedRule
 from supportable.search.index import Index
@@ -106,6 +106,8 @@ def find_named_product(text: str, catalogue: RuleCatalogue) -> NamedProduct:
         if not mention.release.product.has_rules and values and mention.name in text:  # "Tomcat 9 on RHEL 9"
             return find_named_product(text.replace(mention.name, ""), catalogue)._replace(program=mention.release)
     if not values or has_unknown_words:
+        if generated := find_generated_product(text):
+            return NamedProduct({}, program=generated)
         raise _unknown_product_error(text, values, issuers)
     return NamedProduct(values)
 

@@ -194,6 +194,8 @@ def _read_unusual_value(text: str, field: str, known: Mapping[str, Value], usual
         return WrittenValue({}, unread=(UnreadWords(text),))  # `WebLogic 14` is no Web edition.
     if field in (WORKLOAD_PRODUCT, WORKLOAD_RELEASE) and (listed := _read_listed_name(text, field, known, usual_reading)):
         return listed
+    if field in (WORKLOAD_PRODUCT, "nodes.os.release") and usual_reading.facts and _is_generated_name(text):
+        return WrittenValue({}, unread=(UnreadWords(text),))  # `Oracle APEX 24.1` is no database.
     if field == "cluster.service" and (third_party := _read_third_party(text, field)):
         return third_party
     lacks_os = field == "nodes.os.release" and field not in usual_reading.facts
@@ -241,6 +243,13 @@ def _with_product_of_release(value: WrittenValue) -> WrittenValue:
     if product is None or release is None or FIELDS[WORKLOAD_RELEASE].family(str(product)):
         return value
     return value._replace(stated={**value.stated, WORKLOAD_PRODUCT: family_of(release, WORKLOAD_RELEASE) or product})
+
+
+def _is_generated_name(text: str) -> bool:
+    from supportable.program_dates.generated import find_generated
+
+    match = find_generated(text)
+    return match is not None and match.version is not None
 
 
 def _read_listed_name(text: str, field: str, known: Mapping[str, Value], usual_reading: WrittenValue) -> WrittenValue | None:

@@ -146,6 +146,14 @@ def find_listed_product(name: str, version: str = "") -> Product | None:
     return _make_listed_product(match.product) if match else None
 
 
+def find_generated_product(name: str) -> Product | None:
+    """Return the product with a generated name that is no ordinary word, for callers that know the name to be one of software."""
+    from supportable.program_dates.generated import find_generated
+
+    match = find_generated(name)
+    return _make_listed_product(match.product) if match else None
+
+
 def find_role(name: str) -> Product | None:
     """Return the role or the part that a whole name stands for. `SSRS 2016` is none, but a release of SQL Server."""
     role = match_role(name)

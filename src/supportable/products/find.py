@@ -79,6 +79,16 @@ def find_present(text: str, *, is_software: bool = False) -> list[Mention]:
     return [mention for mention in find_releases(text, is_software=is_software) if mention.named_as.may_be_there]
 
 
+def find_generated_releases(text: str) -> Iterator[Mention]:
+    """Yield the releases with generated names that a question may put on a system. Other texts are not searched for them."""
+    for span in listed_releases.locate_generated_releases(text):
+        name = text[slice(*span)]
+        if release := _find_in_table(name, is_software=True):
+            mention = _read_context(text, Mention(name, release, NamedAs.MENTIONED, span, span))
+            if mention.named_as.may_be_there:
+                yield mention
+
+
 def rewrite_with_only(text: str, kept: Collection[NamedAs]) -> str:
     """Return a text without its other releases and the words that call them former, and with each bare version in full.
 

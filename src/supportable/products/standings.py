@@ -72,3 +72,5 @@ class ProgramSupport(NamedTuple):
     """The later release of the same maintainer that lasts longest, with the product's name."""
     choices: tuple[str, ...] = ()
     """The releases that share the version's numbers and disagree, such as `4.9 Edge` and `4.9-lts`."""
+    active_end: End | None = None
+    """The end of active support, if that has passed and no later end is announced."""

@@ -69,7 +69,8 @@ def judge_cycles(match: ProgramMatch, cycles: Sequence[Cycle], dates: ProductCyc
         standing = Standing.STILL_BUILT if is_still_built else Standing.ENDED
     else:
         standing = Standing.MAY_HAVE_ENDED if any(cycle.is_doubted(day) for cycle in cycles) else Standing.SUPPORTED
-    return ProgramSupport(standing, release, end, target=target)
+    active_end = max((cycle.active_end for cycle in cycles), key=order_end)
+    return ProgramSupport(standing, release, end, target=target, active_end=active_end if order_end(active_end) < day else None)
 
 
 def _list_choices(cycles: Sequence[Cycle]) -> tuple[str, ...]:

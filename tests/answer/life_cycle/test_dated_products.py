@@ -129,8 +129,9 @@ SYSTEMS = {
     "openSUSE Tumbleweed": UNKNOWN,
     "openSUSE Leap Micro 5.5": UNKNOWN,
     "Windows Embedded Standard 7": UNKNOWN,
-    "FreeBSD 12": UNKNOWN,
-    "VMware Photon OS 3.0": UNKNOWN,
+    "DragonFly BSD 6": UNKNOWN,
+    "FreeBSD 12": ACT_NOW,
+    "VMware Photon OS 3.0": ACT_NOW,
 }
 APPLICATIONS = {
     "Microsoft SharePoint Server 2019": ACT_NOW,
@@ -385,7 +386,8 @@ SYSTEMINFO = "Host Name:     PC1\nOS Name:       Microsoft {}\nOS Version:    {}
         (SYSTEMINFO("Windows 10 Pro", "10.0.19045"), "No rule here covers Microsoft Windows 10 Pro"),
         ("SunOS db1 5.11 omnios-r151046 i86pc i386 i86pc\n", "No rule here covers SunOS 5.11"),
         ("HP-UX db1 B.11.31 U ia64 0000000000 unlimited-user license\n", "No rule here covers HP-UX B.11.31"),
-        ("$ uname -m\nx86_64\n" + OS_RELEASE_FILE("Alpine Linux", "alpine", "3.20.1"), "No rule here covers Alpine Linux 3.20.1"),
+        ("$ uname -m\nx86_64\n" + OS_RELEASE_FILE("Gentoo Linux", "gentoo", "2.17"), "No rule here covers Gentoo Linux 2.17"),
+        (OS_RELEASE_FILE("Alpine Linux", "alpine", "3.20.1"), "Alpine Linux 3.20 ended on 1 April 2026"),
     ],
 )
 def test_evidence_gives_the_system_that_it_names(check, output, words):

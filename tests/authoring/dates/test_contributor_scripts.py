@@ -102,3 +102,41 @@ def test_a_program_gets_its_name_its_cycles_and_its_place_in_the_docs(script, da
 def test_a_program_that_cannot_be_added_is_refused(script, name, clone, message):
     with pytest.raises(SupportableError, match=message):
         script("add_program").read_program(name, "Acme", clone)
+
+
+def test_a_promoted_program_keeps_its_names_and_is_no_longer_generated(script, data):
+    adding = script("add_program")
+
+    adding.write_program(
+        *adding.read_program("ibm-i", "IBM", product_file("IBM iSeries", "7.3")), data, shutil.copy(adding.PAGE, data / "a")
+    )
+
+    entry = adding.read_entries(data / "products.yaml")["ibm-i"]
+    assert entry["title"] == "IBM i" and entry["is_appliance"] and "ibm-i" not in adding.read_entries(data / adding.FILE)
+
+
+def source_of(**categories):
+    """Return a clone with a file for each product, whose name is also its title."""
+    releases = [{"releaseCycle": "2.10", "releaseDate": "2060-01-01", "eol": "2062-05-31"}]
+    files = {}
+    for name, category in categories.items():
+        entry = {"title": name.title(), "permalink": f"/{name}", "category": category, "releases": releases}
+        files[f"products/{name}.md"] = f"---\n{json.dumps(entry)}\n---\n"
+    clone = Clone(None)
+    clone.text, clone.list_files = (lambda path, _: files[path]), (lambda *_: list(files))
+    return clone
+
+
+def test_names_are_generated_for_the_software_that_nothing_else_has(script, data):
+    generating = script("generate_programs")
+    source = source_of(quillbook="database", quillpad="app", harbor="server-app", quillphone="device", tomcat="server-app", debian="os")
+    with pytest.raises(SupportableError, match="no longer in the source"):
+        generating.generate_programs(source, data)
+    generating.write_entries({}, data)
+
+    generating.generate_programs(source, data)
+
+    entries = generating.read_entries(data / generating.FILE)
+    found = {name: (entry["title"], "is_only_named" in entry) for name, entry in entries.items()}
+    assert found == {"harbor": ("Harbor (software)", False), "quillbook": ("Quillbook", False), "quillpad": ("Quillpad", True)}
+    assert read_life_cycles((data / "cycles.yaml").read_text())["quillbook"].as_of == DAY

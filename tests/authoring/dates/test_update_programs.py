@@ -134,3 +134,11 @@ def test_answers_use_them_and_say_so_until_they_are_undone(process, tmp_path):
     assert (renewed["until"], renewed["dates_as_of"], renewed["unsigned"]) == ("2061-03-31", TODAY, ["program-dates"])
     assert run("policy", "update", "--dates", "--undo").returncode == 0
     assert answer()["until"] is None
+
+
+def test_a_generated_product_is_renewed_and_stays_so_after_another_update(install, tmp_path):
+    install({"drupal": [release("41.0", "2061-03-31")]})
+    install(NEW_TOMCAT)
+
+    renewed = read_renewed_programs(find_program_dates(read_replacements(tmp_path / "dates.json")), is_generated=True)
+    assert list(renewed) == ["drupal"] and renewed["drupal"].cycles[0] == Cycle("41.0", "2061-03-31")

@@ -6,7 +6,17 @@ the full answer or a system's row in a list.
 
 from collections.abc import Iterator, Sequence
 
-from supportable.answer.caveats import Caveats, End, EndedFixes, EndKind, LoneMachine, NonMemberServers, PossibleEdition, SupersededUpdate
+from supportable.answer.caveats import (
+    Caveats,
+    End,
+    EndedActiveSupport,
+    EndedFixes,
+    EndKind,
+    LoneMachine,
+    NonMemberServers,
+    PossibleEdition,
+    SupersededUpdate,
+)
 from supportable.answer.decision import Decision
 from supportable.answer.output.evidence_words import describe_reports
 from supportable.answer.output.fault_words import STATE_NOTES, describe_faults
@@ -187,7 +197,12 @@ def _describe_superseded(update: SupersededUpdate) -> str:
 def _describe_ended_phases(caveats: Caveats) -> list[str]:
     """Return what has ended for the releases that are still in support."""
     regular_ends = [f"regular support for {phase.release} ended on {day_in_words(phase.regular_end)}" for phase in caveats.free_phases]
-    return [*map(_describe_ended_fixes, caveats.ended_fixes), *regular_ends]
+    return [*map(_describe_ended_fixes, caveats.ended_fixes), *regular_ends, *map(_describe_active_end, caveats.ended_active_support)]
+
+
+def _describe_active_end(ended: EndedActiveSupport) -> str:
+    when = f"ended on {day_in_words(ended.day)}" if ended.day else "has ended"
+    return f"active support for {ended.release} {when}"
 
 
 def _describe_ended_fixes(minor_release: EndedFixes) -> str:

@@ -109,7 +109,8 @@ def _describe_other_dates(life_cycle: LifeCycle, decision: Decision) -> Iterator
             name += " (paid)" if phase.is_paid else ""
             verb = "ended on" if day < decision.as_of else "until"
             end = f"{verb} {end_in_words(day, is_planned=phase.is_planned)}" if day else None
-            yield as_sentence(f"{name}: {end or 'no end is announced'}")
+            without_day = "no end is announced" if phase.until is None else "ended"
+            yield as_sentence(f"{name}: {end or without_day}")
     if life_cycle.part_of:
         yield f"{life_cycle.part_of} contains this release, and may itself end earlier."
     if life_cycle.successor and not decision.next_steps and not decision.problems:

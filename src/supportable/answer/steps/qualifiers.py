@@ -3,11 +3,11 @@
 SQL Server 2017 on Windows Server 2022 is supported, and its expiry is 2027-10-12, the earlier of the two ends.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.assuming.unreleased import is_only_announced
-from supportable.answer.caveats import Caveats, End, LoneMachine, OpenRelease, SupersededUpdate
+from supportable.answer.caveats import Caveats, End, EndedActiveSupport, LoneMachine, OpenRelease, SupersededUpdate
 from supportable.answer.coverage.other_systems import find_system_without_release
 from supportable.answer.evaluation.context import RuleContext, are_hosts
 from supportable.answer.evaluation.identity_questions import is_known
@@ -100,11 +100,18 @@ def find_caveats(
         is_missing_witness_unchecked=is_witness_unchecked,
         ended_fixes=ended_fixes,
         free_phases=tuple(dict.fromkeys(free_phases)),
+        ended_active_support=tuple(_list_ended_active_support(assessment)) if is_in_support else (),
         superseded_update=superseded_update,
         editions=find_possible_editions(context, problems, bought),
         faults=find_faults(assessment.stated),
         open_releases=_list_open_releases(assessment, as_of),
     )
+
+
+def _list_ended_active_support(assessment: RuleEvaluation) -> Iterator[EndedActiveSupport]:
+    for program in assessment.dated_programs:
+        if end := program.support.active_end:
+            yield EndedActiveSupport(program.support.release, end if isinstance(end, str) else None)
 
 
 def _list_open_releases(assessment: RuleEvaluation, as_of: str) -> tuple[OpenRelease, ...]:

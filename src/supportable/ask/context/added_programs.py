@@ -28,7 +28,7 @@ from supportable.language.words import is_filler_word
 from supportable.names.written import OTHER
 from supportable.products import applications, sentences
 from supportable.products.catalogue import Kind, Product, find_release
-from supportable.products.find import find_present, find_releases
+from supportable.products.find import find_generated_releases, find_present, find_releases
 from supportable.products.moves import names_move
 from supportable.products.presence import Span
 
@@ -109,7 +109,13 @@ def _find_names(text: str) -> Iterator[_Name]:
             more = rest[0] if rest else ""
             yield _Name(mention.name + more, (start, end + len(more)), mention.release.product)
     without_releases = blank_spans(text, [mention.span for mention in find_releases(text)])
-    for start, end in sentences.locate_other_programs(without_releases):
+    generated = [_Name(mention.name, mention.span, mention.release.product) for mention in find_generated_releases(without_releases)]
+    if generated:
+        # What the packs read keeps its meaning, such as the store in "Patroni with etcd v3".
+        reading = read_statements(text)
+        generated = [name for name in generated if not reading.explained.issuperset(_find_tokens(reading, name))]
+    yield from generated
+    for start, end in sentences.locate_other_programs(blank_spans(without_releases, [name.span for name in generated])):
         if is_unknown_program(text[start:end]):
             yield _Name(text[start:end], (start, end), None)
 

@@ -35,7 +35,7 @@ from supportable.names.descriptions import describe_choices, describe_values
 from supportable.names.parsing import mentions_in
 from supportable.names.secondary import is_secondary
 from supportable.names.written import OTHER
-from supportable.products.catalogue import find_product
+from supportable.products.catalogue import find_generated_product, find_product
 from supportable.redaction.text import redact
 
 _ReadItem = Observation | NameList | ParsedPhrase | UnclearInput
@@ -98,7 +98,7 @@ def build_system(
         stated = [entry for entry in stated if not entry.statement.component]
     sourced_facts = [_SourcedFacts(reading.written(*statement.span), facts) for statement, facts in stated]
     sourced_facts += confirmed + inferred
-    unknown = [program for program in programs if not find_product(program.name)]
+    unknown = [program for program in programs if not (find_product(program.name) or find_generated_product(program.name))]
     stated_fields = (field for entry in sourced_facts for field, value in entry.facts.items() if value is not ABSENT)
     has_application = any(field.startswith("workload.") for field in stated_fields)
     if unknown and reading.words and not reading.known_facts and not has_application:

@@ -160,6 +160,8 @@ def decide_lone_program(deployment: Deployment, engine: QuestionEngine) -> Decis
     full_decision = decide(assessment, as_of=judgement.as_of)
     last_day = program.row.ended if program.has_ended else program.row.until
     phases = [Phase("support", last_day)]
+    if active_end := program.support.active_end:
+        phases.append(Phase("active support", active_end if isinstance(active_end, str) else ""))
     # The fix of an ended release names its paid support.
     if program.end.extended and not program.has_ended:
         phases.append(Phase("extended support", program.end.extended, is_paid=True))

@@ -10,7 +10,7 @@ from functools import cache
 
 import yaml
 
-from supportable.authoring.importing.life_cycle_ends import is_long_term
+from supportable.authoring.importing.life_cycle_ends import find_key, is_long_term
 from supportable.authoring.importing.life_cycle_formats import Cycle as WrittenCycle
 from supportable.authoring.importing.life_cycle_formats import ProductFile, cells_of, read_cycles
 from supportable.authoring.importing.life_cycle_products import DATED_PRODUCTS
@@ -25,6 +25,7 @@ from supportable.program_dates.cadence import SourceRow, add_doubts
 from supportable.program_dates.labels import make_cycle
 from supportable.program_dates.names import parse_name
 from supportable.program_dates.records import OWN_VENDOR, Cycle, NoDay, OwnDates, OwnFile, ProgramProduct, order_end
+from supportable.program_dates.renewing import with_active_end
 from supportable.program_dates.table import shipped_table
 
 _OS_CATEGORY = "os"
@@ -75,9 +76,10 @@ def _read_cycle(name: str, file_cycle: WrittenCycle) -> Cycle:
     # A label with `__RELEASE_CYCLE__` in it is a template.
     labels = (on_one_line(label) for label in (text_or_empty(file_cycle.entry, "codename"), file_cycle.label) if "__" not in label)
     code_names = [label for label in labels if label not in ("", "null", name)]
-    return make_cycle(name, end)._replace(
+    cells = cells_of(file_cycle.entry)
+    return with_active_end(make_cycle(name, end), cells.get(find_key(cells, "eoas")))._replace(
         extended=find_extension(file_cycle.ends.get("extended"), order_end(end)),
-        is_long_term=is_long_term(cells_of(file_cycle.entry)),
+        is_long_term=is_long_term(cells),
         code_names=tuple(dict.fromkeys(code_names)),
     )
 

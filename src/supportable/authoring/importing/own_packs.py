@@ -16,7 +16,7 @@ from supportable.authoring.importing.life_cycle_packs import LICENCE, MADE_BY
 from supportable.authoring.importing.life_cycle_tables import quoted
 from supportable.authoring.importing.own_products import DateList, OwnProduct, OwnRelease, identifier_of, spell_plainly
 from supportable.policy.parsing.date_references import reference_to
-from supportable.program_dates.records import OWN_VENDOR, Cycle, NoDay, OwnDates
+from supportable.program_dates.records import OWN_VENDOR, Cycle, NoDay, OwnDates, write_end
 
 _ISSUER = "application-vendor"
 _ISSUER_NAME = f"issuer: {{name: {OWN_VENDOR}}}\n"
@@ -122,6 +122,8 @@ def _write_cycle(cycle: Cycle) -> str:
         extra_keys.append(f"doubted_from: {quoted(cycle.doubted_from)}")
     if cycle.late_build:
         extra_keys.append(f"late_build: {quoted(cycle.late_build)}")
+    if cycle.active_end is not NoDay.NOT_ANNOUNCED:
+        extra_keys.append(f"active_end: {quoted(write_end(cycle.active_end))}")
     if cycle.code_names:
         extra_keys.append(f"code_names: {_write_list(cycle.code_names)}")
     return f"{{end: {end}, {', '.join(extra_keys)}}}" if extra_keys else end

@@ -12,7 +12,7 @@ from supportable.facts.programs import Presence, Program
 from supportable.names import name_of
 from supportable.names.written import OTHER
 from supportable.products.applications import read_application
-from supportable.products.catalogue import Kind, find_listed_release, find_product, find_release
+from supportable.products.catalogue import Kind, find_generated_product, find_listed_release, find_product, find_release
 
 
 def name_product(name: str) -> str:
@@ -21,7 +21,7 @@ def name_product(name: str) -> str:
     >>> [name_product(name) for name in ("mariadb-11.4", "postgres", "Tomcat 9", "Acme 1")]
     ['MariaDB', 'PostgreSQL', 'Apache Tomcat', '']
     """
-    product = find_product(spell_out_release(name))
+    product = find_product(spell_out_release(name)) or find_generated_product(name)
     return product.title if product and product.kinds & {Kind.APPLICATION, Kind.APPLIANCE} else ""
 
 
@@ -37,7 +37,7 @@ def name_release(name: str) -> str:
     >>> name_release("tomcat 10.1")
     'Apache Tomcat 10.1'
     """
-    release = find_listed_release(name)
+    release = find_listed_release(name, is_software=True)
     return release.name if release else name
 
 

@@ -19,7 +19,13 @@ from supportable.policy.parsing.shapes import DAY, FLAG, TEXT, TEXTS, Keys, by_n
 from supportable.program_dates.labels import make_cycle
 from supportable.program_dates.records import OWN_VENDOR, Cycle, End, NoDay, OwnDates, OwnFile, ProgramProduct
 
-_CYCLE: Keys = {"end": required(TEXT), "extended": DAY, "lts": FLAG, "code_names": TEXTS, "doubted_from": DAY, "late_build": DAY}
+_CYCLE: Keys = {
+    "end": required(TEXT),
+    "active_end": TEXT,
+    "lts": FLAG,
+    "code_names": TEXTS,
+    **dict.fromkeys(("extended", "doubted_from", "late_build"), DAY),
+}
 _NAME_LISTS = ("names", "ordinary_names", "vendor_words", "packages")
 _ENDS = {end.value: end for end in (NoDay.NOT_ANNOUNCED, NoDay.OVER)}
 _ENDOFLIFE_SUFFIXES = (".md", ".json")
@@ -58,12 +64,14 @@ def _parse_cycle(name: str, node: YamlNode, problems: Problems) -> Cycle:
     if not isinstance(node, YamlMapping):
         return make_cycle(name, _parse_end(node, problems))
     check_keys(node, _CYCLE, problems)
+    active_end = node.get("active_end")
     return make_cycle(name, _parse_end(node.get("end") or node, problems))._replace(
         extended=_parse_day(node, "extended", problems),
         is_long_term=flag_of(node, "lts", problems),
         code_names=tuple(texts_of(node, "code_names", problems)),
         doubted_from=_parse_day(node, "doubted_from", problems),
         late_build=_parse_day(node, "late_build", problems),
+        active_end=_parse_end(active_end, problems) if active_end else NoDay.NOT_ANNOUNCED,
     )
 
 

@@ -12,6 +12,7 @@ from collections.abc import Iterator
 
 from supportable.facts.catalogue import per_catalogue
 from supportable.products.wordings import any_of
+from supportable.program_dates.generated import find_generated
 from supportable.program_dates.own_dates import table_in_use
 from supportable.program_dates.records import ProgramMatch
 
@@ -23,6 +24,7 @@ _VERSION = re.compile(
     r"(?: \([a-z ]+'s package\))?"
 )
 """Without a space, a small number or one with a zero is that of a host: `kafka2`, `tomcat07`."""
+_VERSION_WORD = re.compile(r"(?i)(?:(?<= )|(?<= v))[\w.-]*\w")
 _WORD_START = re.compile(r"(?<![\w./\\@-])\.?[A-Za-z]|(?<=[/-])[A-Za-z](?=[A-Za-z.]* )")
 """No word begins inside the host name `hr-php7.4`, but one does in `IIS/PHP 7.4`."""
 _BEFORE_VERSION = frozenset({"version", "release", "edition", "lts", "ltsr", "tm", "x64"})
@@ -41,6 +43,19 @@ def locate_listed_releases(text: str) -> Iterator[tuple[int, int]]:
         for start in starts[-_WORDS_MAX:]:
             if _is_likely_release(table_in_use().match(text[start : version.end()])):
                 yield start, version.end()
+                break
+
+
+def locate_generated_releases(text: str) -> Iterator[tuple[int, int]]:
+    """Yield the same for the generated names. Their version is a word of its own, since `samba4` may be a host."""
+    for version in _VERSION.finditer(text):
+        word = _VERSION_WORD.match(text, version.start())
+        if word is None:
+            continue
+        starts = [start.start() for start in _WORD_START.finditer(text, max(word.start() - _NAME_LENGTH_MAX, 0), word.start())]
+        for start in starts[-_WORDS_MAX:]:
+            if find_generated(text[start : word.end()]):
+                yield start, word.end()
                 break
 
 

@@ -1,13 +1,13 @@
 # The other products of endoflife.date, with the keys of products.yaml. `make dates` writes this file, with .ci/dates/overlay.yaml.
 adonisjs:
   title: AdonisJS
-  vendor: the makers of AdonisJS
+  vendor: the AdonisJS team
   names: [adonis]
   packages: [adonisjs]
   is_only_named: true
 akeneo-pim:
   title: Akeneo PIM
-  vendor: the makers of Akeneo PIM
+  vendor: the Akeneo PIM team
   vendor_words: [akeneo]
   packages: [akeneo-pim]
 alibaba-dragonwell:
@@ -18,7 +18,7 @@ alibaba-dragonwell:
   packages: [jdk#-dragonwell-extended, jdk#-dragonwell-standard]
 alpine-linux:
   title: Alpine Linux
-  vendor: the makers of Alpine Linux
+  vendor: the Alpine Linux team
   names: [alpine, alpinelinux]
   vendor_words: [alpinelinux]
   is_appliance: true
@@ -64,7 +64,7 @@ ansible-core:
   is_only_named: true
 antix-linux:
   title: antiX Linux
-  vendor: the makers of antiX Linux
+  vendor: the antiX Linux team
   names: [antix, antixlinux]
   vendor_words: [antixlinux]
   is_appliance: true
@@ -190,7 +190,7 @@ apache-subversion:
   is_only_named: true
 api-platform:
   title: API Platform
-  vendor: the makers of API Platform
+  vendor: the API Platform team
   vendor_words: [api-platform]
   packages: [api-platform]
   is_only_named: true
@@ -203,26 +203,26 @@ apple-tvos:
   is_only_named: true
 arangodb:
   title: ArangoDB
-  vendor: the makers of ArangoDB
+  vendor: the ArangoDB team
   vendor_words: [arangodb]
   packages: [arangodb]
 argo-cd:
   title: Argo CD
-  vendor: the makers of Argo CD
+  vendor: the Argo CD team
   names: [argocd]
   ordinary_names: [argo]
   packages: [argocd]
 argo-workflows:
   title: Argo Workflows
-  vendor: the makers of Argo Workflows
+  vendor: the Argo Workflows team
   packages: [argo-workflows]
 artifactory:
   title: Artifactory
-  vendor: the makers of Artifactory
+  vendor: the Artifactory team
   vendor_words: [jfrog]
 authentik:
   title: authentik
-  vendor: the makers of authentik
+  vendor: the authentik team
   vendor_words: [goauthentik]
   packages: [authentik]
 azure-devops-server:
@@ -232,7 +232,7 @@ azure-devops-server:
   vendor_words: [Microsoft]
 backdrop:
   title: Backdrop (software)
-  vendor: the makers of Backdrop
+  vendor: the Backdrop team
   ordinary_names: [Backdrop]
   vendor_words: [backdropcms]
   packages: [backdrop]
@@ -256,7 +256,7 @@ beats:
   packages: [filebeat]
 behat:
   title: Behat
-  vendor: the makers of Behat
+  vendor: the Behat team
   packages: [behat]
   is_only_named: true
 bellsoft-liberica:
@@ -267,7 +267,7 @@ bellsoft-liberica:
   packages: [liberica-jdk-#-full, liberica-jdk-#, liberica-jdk-#-lite, liberica-jdk-full, liberica-jre-#]
 bigbluebutton:
   title: BigBlueButton
-  vendor: the makers of BigBlueButton
+  vendor: the BigBlueButton team
   ordinary_names: [bbb]
   vendor_words: [bigbluebutton]
   packages: [bigbluebutton]
@@ -284,18 +284,18 @@ bitbucket:
   vendor_words: [Atlassian]
 bitcoin-core:
   title: Bitcoin Core
-  vendor: the makers of Bitcoin Core
+  vendor: the Bitcoin Core team
   packages: [bitcoin-core]
 blender:
   title: Blender (software)
-  vendor: the makers of Blender
+  vendor: the Blender team
   ordinary_names: [Blender]
   vendor_words: [blender]
   packages: [blender]
   is_only_named: true
 bootstrap:
   title: Bootstrap (software)
-  vendor: the makers of Bootstrap
+  vendor: the Bootstrap team
   ordinary_names: [Bootstrap]
   packages: [bootstrap]
   is_only_named: true
@@ -307,24 +307,24 @@ boundary:
   packages: [boundary]
 bun:
   title: Bun (software)
-  vendor: the makers of Bun
+  vendor: the Bun team
   ordinary_names: [Bun]
   packages: [bun]
   is_only_named: true
 cachet:
   title: Cachet (software)
-  vendor: the makers of Cachet
+  vendor: the Cachet team
   ordinary_names: [Cachet]
   packages: [cachet]
 caddy:
   title: Caddy (software)
-  vendor: the makers of Caddy
+  vendor: the Caddy team
   ordinary_names: [Caddy]
   vendor_words: [caddyserver]
   packages: [caddy]
 cakephp:
   title: CakePHP
-  vendor: the makers of CakePHP
+  vendor: the CakePHP team
   names: [cake php]
   ordinary_names: [cake]
   vendor_words: [cakephp, cakefoundation]
@@ -332,27 +332,23 @@ cakephp:
   is_only_named: true
 calico:
   title: Calico (software)
-  vendor: the makers of Calico
+  vendor: the Calico team
   ordinary_names: [Calico]
   vendor_words: [projectcalico]
   packages: [calico]
 centreon:
   title: Centreon
-  vendor: the makers of Centreon
+  vendor: the Centreon team
   vendor_words: [centreon]
   packages: [centreon]
-ceph:
-  title: Ceph
-  vendor: the makers of Ceph
-  packages: [ceph]
 cert-manager:
   title: cert-manager
-  vendor: the makers of cert-manager
+  vendor: the cert-manager team
   packages: [cert-manager]
   is_only_named: true
 cfengine:
   title: CFEngine
-  vendor: the makers of CFEngine
+  vendor: the CFEngine team
   vendor_words: [gnu]
   packages: [cfengine]
   is_only_named: true
@@ -395,24 +391,24 @@ chrome:
   is_only_named: true
 cilium:
   title: Cilium
-  vendor: the makers of Cilium
+  vendor: the Cilium team
   vendor_words: [cilium]
   packages: [cilium]
 ckeditor:
   title: CKEditor
-  vendor: the makers of CKEditor
+  vendor: the CKEditor team
   vendor_words: [ckeditor]
   packages: [ckeditor]
   is_only_named: true
 clamav:
   title: ClamAV
-  vendor: the makers of ClamAV
+  vendor: the ClamAV team
   vendor_words: [clamav, cisco, clam_anti-virus]
   packages: [clamav]
   is_only_named: true
 clickhouse:
   title: ClickHouse
-  vendor: the makers of ClickHouse
+  vendor: the ClickHouse team
   packages: [clickhouse]
 cloud-sql-auth-proxy:
   title: Cloud SQL Auth Proxy
@@ -423,138 +419,138 @@ cloud-sql-auth-proxy:
   is_only_named: true
 cnspec:
   title: cnspec
-  vendor: the makers of cnspec
+  vendor: the cnspec team
   vendor_words: [cnspec]
   packages: [cnspec]
   is_only_named: true
 cockroachdb:
   title: CockroachDB
-  vendor: the makers of CockroachDB
+  vendor: the CockroachDB team
   names: [crdb]
   ordinary_names: [cockroach]
   packages: [cockroachdb]
 coder:
   title: Coder (software)
-  vendor: the makers of Coder
+  vendor: the Coder team
   ordinary_names: [Coder]
   vendor_words: [coder]
   packages: [coder]
 commvault:
   title: Commvault
-  vendor: the makers of Commvault
+  vendor: the Commvault team
   names: [commvault backup]
   vendor_words: [commvault]
   is_only_named: true
 composer:
   title: Composer (software)
-  vendor: the makers of Composer
+  vendor: the Composer team
   ordinary_names: [Composer]
   vendor_words: [getcomposer]
   packages: [composer]
   is_only_named: true
 concrete-cms:
   title: Concrete CMS
-  vendor: the makers of Concrete CMS
+  vendor: the Concrete CMS team
   ordinary_names: [concrete]
   vendor_words: [concretecms]
   packages: [concrete-cms]
 containerd:
   title: containerd
-  vendor: the makers of containerd
+  vendor: the containerd team
   vendor_words: [linuxfoundation]
   packages: [containerd]
   is_only_named: true
 contao:
   title: Contao
-  vendor: the makers of Contao
+  vendor: the Contao team
   vendor_words: [contao]
   packages: [contao]
 contour:
   title: Contour (software)
-  vendor: the makers of Contour
+  vendor: the Contour team
   ordinary_names: [Contour]
   vendor_words: [projectcontour]
   packages: [contour]
 controlm:
   title: Control-M
-  vendor: the makers of Control-M
+  vendor: the Control-M team
   names: [controlm, bmccontrolm, ctrlm]
   vendor_words: [bmc]
 couchbase-server:
   title: Couchbase Server
-  vendor: the makers of Couchbase Server
+  vendor: the Couchbase Server team
   names: [couchbase]
   vendor_words: [couchbase]
   packages: [couchbase-server-community]
 craft-cms:
   title: Craft CMS
-  vendor: the makers of Craft CMS
+  vendor: the Craft CMS team
   names: [craftcms]
   ordinary_names: [craft]
   vendor_words: [craftcms]
   packages: [craft-cms]
 dapr:
   title: Dapr
-  vendor: the makers of Dapr
+  vendor: the Dapr team
   packages: [dapr]
 dbt-core:
   title: dbt Core
-  vendor: the makers of dbt Core
+  vendor: the dbt Core team
   ordinary_names: [dbt]
   packages: [dbt-core]
   is_only_named: true
 dce:
   title: DaoCloud Enterprise
-  vendor: the makers of DaoCloud Enterprise
+  vendor: the DaoCloud Enterprise team
   packages: [dce]
 deno:
   title: Deno
-  vendor: the makers of Deno
+  vendor: the Deno team
   vendor_words: [deno]
   packages: [deno]
   is_only_named: true
 dependency-track:
   title: Dependency-Track
-  vendor: the makers of Dependency-Track
+  vendor: the Dependency-Track team
   names: [dependencytrack]
   vendor_words: [owasp]
   packages: [dependency-track]
-devuan: {title: Devuan, vendor: the makers of Devuan, is_appliance: true, is_only_named: true}
+devuan: {title: Devuan, vendor: the Devuan team, is_appliance: true, is_only_named: true}
 discourse:
   title: Discourse (software)
-  vendor: the makers of Discourse
+  vendor: the Discourse team
   ordinary_names: [Discourse]
   vendor_words: [discourse]
   packages: [discourse]
 django:
   title: Django
-  vendor: the makers of Django
+  vendor: the Django team
   vendor_words: [djangoproject]
   packages: [django]
   is_only_named: true
 dovecot:
   title: Dovecot
-  vendor: the makers of Dovecot
+  vendor: the Dovecot team
   vendor_words: [dovecot]
   packages: [dovecot]
 dropwizard:
   title: Dropwizard
-  vendor: the makers of Dropwizard
+  vendor: the Dropwizard team
   packages: [dropwizard]
   is_only_named: true
 drupal:
   title: Drupal
-  vendor: the makers of Drupal
+  vendor: the Drupal team
   vendor_words: [drupal]
   packages: [drupal]
 drush:
   title: Drush
-  vendor: the makers of Drush
+  vendor: the Drush team
   packages: [drush]
   is_only_named: true
 duckdb:
   title: DuckDB
-  vendor: the makers of DuckDB
+  vendor: the DuckDB team
   vendor_words: [duckdb]
   packages: [duckdb]
   is_only_named: true
@@ -566,19 +562,19 @@ eclipse-jetty:
   packages: [jetty]
 electron:
   title: Electron (software)
-  vendor: the makers of Electron
+  vendor: the Electron team
   ordinary_names: [Electron]
   vendor_words: [electronjs]
   packages: [electron]
   is_only_named: true
 elixir:
   title: Elixir (software)
-  vendor: the makers of Elixir
+  vendor: the Elixir team
   ordinary_names: [Elixir]
   packages: [elixir]
 emberjs:
   title: Ember.js
-  vendor: the makers of Ember.js
+  vendor: the Ember.js team
   names: [emberjs]
   ordinary_names: [Ember]
   vendor_words: [emberjs]
@@ -586,46 +582,46 @@ emberjs:
   is_only_named: true
 envoy:
   title: Envoy Proxy
-  vendor: the makers of Envoy Proxy
+  vendor: the Envoy Proxy team
   ordinary_names: [Envoy]
   vendor_words: [envoyproxy]
   packages: [envoy-proxy]
 eslint:
   title: ESLint
-  vendor: the makers of ESLint
+  vendor: the ESLint team
   vendor_words: [openjsf]
   packages: [eslint]
   is_only_named: true
 etcd:
   title: etcd
-  vendor: the makers of etcd
+  vendor: the etcd team
   packages: [etcd]
 eurolinux:
   title: EuroLinux
-  vendor: the makers of EuroLinux
+  vendor: the EuroLinux team
   vendor_words: [eurolinux]
   is_appliance: true
   is_only_named: true
 exim:
   title: Exim
-  vendor: the makers of Exim
+  vendor: the Exim team
   vendor_words: [exim]
   packages: [exim]
 express:
   title: Express (software)
-  vendor: the makers of Express
+  vendor: the Express team
   ordinary_names: [Express]
   vendor_words: [openjsf]
   packages: [express]
   is_only_named: true
 external-dns:
   title: ExternalDNS
-  vendor: the makers of ExternalDNS
+  vendor: the ExternalDNS team
   names: [external dns]
   packages: [external-dns]
 fedora:
   title: Fedora Linux
-  vendor: the makers of Fedora Linux
+  vendor: the Fedora Linux team
   names: [fedora]
   vendor_words: [fedoraproject]
   editions: [Server, Workstation]
@@ -633,13 +629,13 @@ fedora:
   is_only_named: true
 ffmpeg:
   title: FFmpeg
-  vendor: the makers of FFmpeg
+  vendor: the FFmpeg team
   vendor_words: [ffmpeg]
   packages: [ffmpeg]
   is_only_named: true
 filemaker:
   title: FileMaker Platform
-  vendor: the makers of FileMaker Platform
+  vendor: the FileMaker Platform team
   names: [filemaker]
   is_only_named: true
 firefox:
@@ -650,33 +646,33 @@ firefox:
   is_only_named: true
 fluent-bit:
   title: Fluent Bit
-  vendor: the makers of Fluent Bit
+  vendor: the Fluent Bit team
   names: [fluentbit]
   packages: [fluent-bit]
 flux:
   title: Flux (software)
-  vendor: the makers of Flux
+  vendor: the Flux team
   names: [flux2, fluxcd]
   ordinary_names: [Flux]
   vendor_words: [fluxcd]
   packages: [fluxcd]
 font-awesome:
   title: Font Awesome
-  vendor: the makers of Font Awesome
+  vendor: the Font Awesome team
   names: [fontawesome]
   vendor_words: [fontawesome]
   packages: [font-awesome]
   is_only_named: true
 foreman:
   title: Foreman (software)
-  vendor: the makers of Foreman
+  vendor: the Foreman team
   names: [theforeman, the foreman]
   ordinary_names: [Foreman]
   vendor_words: [theforeman]
   packages: [foreman]
 forgejo:
   title: Forgejo
-  vendor: the makers of Forgejo
+  vendor: the Forgejo team
   vendor_words: [forgejo]
   packages: [forgejo]
 foundationdb:
@@ -686,40 +682,40 @@ foundationdb:
   packages: [foundationdb]
 freebsd:
   title: FreeBSD
-  vendor: the makers of FreeBSD
+  vendor: the FreeBSD team
   vendor_words: [freebsd]
   is_appliance: true
   is_only_named: true
 freedesktop-sdk:
   title: Freedesktop SDK
-  vendor: the makers of Freedesktop SDK
+  vendor: the Freedesktop SDK team
   packages: [freedesktop-sdk]
   is_only_named: true
 gatekeeper:
   title: Gatekeeper (software)
-  vendor: the makers of Gatekeeper
+  vendor: the Gatekeeper team
   ordinary_names: [Gatekeeper]
   vendor_words: [openpolicyagent]
   packages: [gatekeeper]
 geoserver:
   title: GeoServer
-  vendor: the makers of GeoServer
+  vendor: the GeoServer team
   packages: [geoserver]
 gerrit:
   title: Gerrit (software)
-  vendor: the makers of Gerrit
+  vendor: the Gerrit team
   ordinary_names: [Gerrit]
   vendor_words: [google]
   packages: [gerrit]
 ghc:
   title: Glasgow Haskell Compiler (GHC)
-  vendor: the makers of Glasgow Haskell Compiler (GHC)
+  vendor: the Glasgow Haskell Compiler (GHC) team
   names: [haskell]
   ordinary_names: [ghc]
   packages: [ghc]
 git:
   title: Git
-  vendor: the makers of Git
+  vendor: the Git team
   vendor_words: [git-scm, git]
   packages: [git]
   is_only_named: true
@@ -730,7 +726,7 @@ gitlab-runner:
   packages: [gitlab-runner]
 gleam:
   title: Gleam (software)
-  vendor: the makers of Gleam
+  vendor: the Gleam team
   ordinary_names: [Gleam]
   packages: [gleam]
 go:
@@ -741,37 +737,38 @@ go:
   packages: [go]
 goaccess:
   title: GoAccess
-  vendor: the makers of GoAccess
+  vendor: the GoAccess team
   packages: [goaccess]
   is_only_named: true
 godot:
   title: Godot
-  vendor: the makers of Godot
+  vendor: the Godot team
   names: [godotengine]
   vendor_words: [godotengine]
   packages: [godot]
   is_only_named: true
 gorilla:
   title: Gorilla Toolkit
-  vendor: the makers of Gorilla Toolkit
+  vendor: the Gorilla Toolkit team
   ordinary_names: [gorilla]
   packages: [gorilla]
   is_only_named: true
 graalvm-ce:
   title: GraalVM Community Edition
   vendor: Oracle
-  names: [graalvm ce, graalvm]
+  names: [graalvm ce]
+  ordinary_names: [graalvm]
   vendor_words: [Oracle]
   packages: [graalvm]
 gradle:
   title: Gradle
-  vendor: the makers of Gradle
+  vendor: the Gradle team
   vendor_words: [gradle]
   packages: [gradle]
   is_only_named: true
 grafana-loki:
   title: Grafana Loki
-  vendor: the makers of Grafana Loki
+  vendor: the Grafana Loki team
   ordinary_names: [loki]
   vendor_words: [grafana]
   packages: [grafana-loki]
@@ -785,43 +782,43 @@ grails:
   is_only_named: true
 greenlight:
   title: Greenlight (software)
-  vendor: the makers of Greenlight
+  vendor: the Greenlight team
   ordinary_names: [Greenlight]
   vendor_words: [bigbluebutton]
   packages: [greenlight]
 grumphp:
   title: GrumPHP
-  vendor: the makers of GrumPHP
+  vendor: the GrumPHP team
   packages: [grumphp]
   is_only_named: true
 grunt:
   title: Grunt (software)
-  vendor: the makers of Grunt
+  vendor: the Grunt team
   ordinary_names: [Grunt]
   vendor_words: [gruntjs]
   packages: [grunt]
   is_only_named: true
 gstreamer:
   title: GStreamer
-  vendor: the makers of GStreamer
+  vendor: the GStreamer team
   vendor_words: [gstreamer, gstreamer_project]
   packages: [gstreamer]
   is_only_named: true
 guzzle:
   title: Guzzle (software)
-  vendor: the makers of Guzzle
+  vendor: the Guzzle team
   ordinary_names: [Guzzle]
   vendor_words: [guzzlephp]
   packages: [guzzle]
   is_only_named: true
 haproxy-ingress:
   title: N42 Gateway
-  vendor: the makers of N42 Gateway
+  vendor: the N42 Gateway team
   names: [haproxy ingress]
   packages: [haproxy-ingress]
 harbor:
   title: Harbor (software)
-  vendor: the makers of Harbor
+  vendor: the Harbor team
   ordinary_names: [Harbor]
   vendor_words: [linuxfoundation]
   packages: [harbor]
@@ -839,7 +836,7 @@ hbase:
   packages: [hbase]
 hibernate-orm:
   title: Hibernate ORM
-  vendor: the makers of Hibernate ORM
+  vendor: the Hibernate ORM team
   ordinary_names: [hibernate]
   vendor_words: [hibernate]
   packages: [hibernate-orm]
@@ -859,23 +856,23 @@ ibm-semeru:
   packages: [ibm-semeru]
 icinga:
   title: Icinga
-  vendor: the makers of Icinga
+  vendor: the Icinga team
   vendor_words: [icinga]
   packages: [icinga#, icinga]
 icinga-web:
   title: Icinga Web
-  vendor: the makers of Icinga Web
+  vendor: the Icinga Web team
   names: [icingaweb]
   vendor_words: [icinga]
   packages: [icingaweb#]
 idl:
   title: IDL (software)
-  vendor: the makers of IDL
+  vendor: the IDL team
   ordinary_names: [IDL]
   packages: [idl]
 ionic:
   title: Ionic Framework
-  vendor: the makers of Ionic Framework
+  vendor: the Ionic Framework team
   ordinary_names: [ionic]
   packages: [ionic]
   is_only_named: true
@@ -895,34 +892,34 @@ ipados:
   is_only_named: true
 isc-dhcp:
   title: ISC DHCP
-  vendor: the makers of ISC DHCP
+  vendor: the ISC DHCP team
   packages: [dhcp]
 istio:
   title: Istio
-  vendor: the makers of Istio
+  vendor: the Istio team
   vendor_words: [istio]
   packages: [istio, istioctl]
 jaeger:
   title: Jaeger (software)
-  vendor: the makers of Jaeger
+  vendor: the Jaeger team
   ordinary_names: [Jaeger]
   vendor_words: [linuxfoundation]
   packages: [jaeger]
   is_only_named: true
 jekyll:
   title: Jekyll
-  vendor: the makers of Jekyll
+  vendor: the Jekyll team
   vendor_words: [jekyllrb]
   packages: [jekyll]
   is_only_named: true
 jfrog-xray:
   title: JFrog Xray
-  vendor: the makers of JFrog Xray
+  vendor: the JFrog Xray team
   names: [artifactory xray]
   ordinary_names: [xray]
 jhipster:
   title: JHipster
-  vendor: the makers of JHipster
+  vendor: the JHipster team
   vendor_words: [jhipster]
   packages: [jhipster]
   is_only_named: true
@@ -934,69 +931,69 @@ jira-service-management:
   vendor_words: [Atlassian]
 joomla:
   title: Joomla!
-  vendor: the makers of Joomla!
+  vendor: the Joomla! team
   vendor_words: [joomla]
   packages: [joomla]
 jquery:
   title: jQuery
-  vendor: the makers of jQuery
+  vendor: the jQuery team
   vendor_words: [jquery]
   packages: [jquery, js-jquery]
   is_only_named: true
 jquery-ui:
   title: jQuery UI
-  vendor: the makers of jQuery UI
+  vendor: the jQuery UI team
   packages: [jquery-ui]
   is_only_named: true
 jreleaser:
   title: JReleaser
-  vendor: the makers of JReleaser
+  vendor: the JReleaser team
   packages: [jreleaser]
   is_only_named: true
 jruby:
   title: JRuby
-  vendor: the makers of JRuby
+  vendor: the JRuby team
   packages: [jruby]
 julia:
   title: Julia (software)
-  vendor: the makers of Julia
+  vendor: the Julia team
   names: [julialang, julia lang]
   ordinary_names: [Julia]
   vendor_words: [julialang]
   packages: [julia]
 karpenter:
   title: Karpenter
-  vendor: the makers of Karpenter
+  vendor: the Karpenter team
   packages: [karpenter]
 kde-plasma:
   title: KDE Plasma
-  vendor: the makers of KDE Plasma
+  vendor: the KDE Plasma team
   names: [kdeplasma]
   vendor_words: [kde]
   packages: [kde-plasma]
   is_only_named: true
 keda:
   title: KEDA
-  vendor: the makers of KEDA
+  vendor: the KEDA team
   packages: [keda]
 kiali:
   title: Kiali
-  vendor: the makers of Kiali
+  vendor: the Kiali team
   packages: [kiali]
 kirby:
   title: Kirby (software)
-  vendor: the makers of Kirby
+  vendor: the Kirby team
   names: [getkirby]
   ordinary_names: [Kirby]
   vendor_words: [getkirby]
   packages: [kirby]
 knative:
   title: Knative
-  vendor: the makers of Knative
+  vendor: the Knative team
   packages: [knative]
 kong-gateway:
   title: Kong Gateway
-  vendor: the makers of Kong Gateway
+  vendor: the Kong Gateway team
   names: [kong api gateway]
   ordinary_names: [kong]
   vendor_words: [konghq]
@@ -1009,78 +1006,71 @@ kotlin:
   packages: [kotlin]
 kubernetes-csi-node-driver-registrar:
   title: Kubernetes CSI Node Driver Registrar
-  vendor: the makers of Kubernetes CSI Node Driver Registrar
+  vendor: the Kubernetes CSI Node Driver Registrar team
   names: [k8s csi node driver registrar, node driver registrar]
   packages: [kubernetes-csi-node-driver-registrar]
 kubernetes-node-feature-discovery:
   title: Kubernetes Node Feature Discovery
-  vendor: the makers of Kubernetes Node Feature Discovery
+  vendor: the Kubernetes Node Feature Discovery team
   names: [k8s node feature discovery, node feature discovery]
   packages: [kubernetes-node-feature-discovery]
 kuma:
   title: Kuma (software)
-  vendor: the makers of Kuma
+  vendor: the Kuma team
   ordinary_names: [Kuma]
   packages: [kuma]
 kyverno:
   title: Kyverno
-  vendor: the makers of Kyverno
+  vendor: the Kyverno team
   packages: [kyverno]
 laravel:
   title: Laravel
-  vendor: the makers of Laravel
+  vendor: the Laravel team
   vendor_words: [laravel]
   packages: [laravel]
   is_only_named: true
 ldap-account-manager:
   title: LDAP Account Manager
-  vendor: the makers of LDAP Account Manager
+  vendor: the LDAP Account Manager team
   names: [ldapaccountmanager]
   ordinary_names: [lam]
   vendor_words: [ldap-account-manager]
   packages: [ldap-account-manager]
 libreoffice:
   title: LibreOffice
-  vendor: the makers of LibreOffice
+  vendor: the LibreOffice team
   vendor_words: [libreoffice]
   packages: [libreoffice]
   is_only_named: true
 lineageos:
   title: LineageOS
-  vendor: the makers of LineageOS
+  vendor: the LineageOS team
   ordinary_names: [lineage]
   vendor_words: [lineageos]
   is_appliance: true
   is_only_named: true
-linux-kernel:
-  title: Linux Kernel
-  vendor: the makers of Linux Kernel
-  names: [linuxkernel]
-  vendor_words: [linux]
-  packages: [linux-kernel]
-  is_only_named: true
 linuxmint:
   title: Linux Mint
-  vendor: the makers of Linux Mint
+  vendor: the Linux Mint team
   names: [linuxmint]
   vendor_words: [linuxmint]
   is_appliance: true
   is_only_named: true
 liquibase:
   title: Liquibase
-  vendor: the makers of Liquibase
+  vendor: the Liquibase team
   vendor_words: [liquibase]
   packages: [liquibase]
   is_only_named: true
 liquibase-secure:
   title: Liquibase Secure
-  vendor: the makers of Liquibase Secure
+  vendor: the Liquibase Secure team
   names: [liquibase pro]
   packages: [liquibase-secure]
   is_only_named: true
 livewire:
   title: Livewire
-  vendor: the makers of Livewire
+  vendor: the Livewire team
   packages: [livewire]
   is_only_named: true
 log4j:
@@ -1092,7 +1082,7 @@ log4j:
   is_only_named: true
 longhorn:
   title: Longhorn (software)
-  vendor: the makers of Longhorn
+  vendor: the Longhorn team
   ordinary_names: [Longhorn]
   vendor_words: [linuxfoundation]
   packages: [longhorn]
@@ -1103,7 +1093,7 @@ looker:
   vendor_words: [Google]
 lua:
   title: Lua
-  vendor: the makers of Lua
+  vendor: the Lua team
   vendor_words: [lua]
   packages: [lua]
 macos:
@@ -1116,96 +1106,96 @@ macos:
   is_only_named: true
 mageia:
   title: Mageia
-  vendor: the makers of Mageia
+  vendor: the Mageia team
   vendor_words: [mageia]
   is_appliance: true
   is_only_named: true
 magento:
   title: Magento
-  vendor: the makers of Magento
+  vendor: the Magento team
   names: [adobe commerce]
   vendor_words: [magento]
 mandrel:
   title: Mandrel (software)
-  vendor: the makers of Mandrel
+  vendor: the Mandrel team
   ordinary_names: [Mandrel]
   packages: [mandrel]
 mastodon:
   title: Mastodon (software)
-  vendor: the makers of Mastodon
+  vendor: the Mastodon team
   ordinary_names: [Mastodon]
   vendor_words: [joinmastodon]
   packages: [mastodon]
 matomo:
   title: Matomo
-  vendor: the makers of Matomo
+  vendor: the Matomo team
   names: [piwik]
   vendor_words: [matomo]
   packages: [matomo]
 mattermost:
   title: Mattermost
-  vendor: the makers of Mattermost
+  vendor: the Mattermost team
   vendor_words: [mattermost]
   packages: [mattermost]
   is_only_named: true
 mautic:
   title: Mautic
-  vendor: the makers of Mautic
+  vendor: the Mautic team
   packages: [mautic]
 mediawiki:
   title: MediaWiki
-  vendor: the makers of MediaWiki
+  vendor: the MediaWiki team
   vendor_words: [mediawiki]
   packages: [mediawiki]
 meilisearch:
   title: Meilisearch
-  vendor: the makers of Meilisearch
+  vendor: the Meilisearch team
   packages: [meilisearch]
 memcached:
   title: Memcached
-  vendor: the makers of Memcached
+  vendor: the Memcached team
   vendor_words: [memcached]
   packages: [memcached]
 metabase:
   title: Metabase
-  vendor: the makers of Metabase
+  vendor: the Metabase team
   vendor_words: [metabase]
   packages: [metabase]
 metallb:
   title: MetalLB
-  vendor: the makers of MetalLB
+  vendor: the MetalLB team
   packages: [metallb]
 micronaut:
   title: Micronaut Framework
-  vendor: the makers of Micronaut Framework
+  vendor: the Micronaut Framework team
   names: [micronaut]
   packages: [micronaut]
   is_only_named: true
 moodle:
   title: Moodle
-  vendor: the makers of Moodle
+  vendor: the Moodle team
   vendor_words: [moodle]
   packages: [moodle]
 mxlinux:
   title: MX Linux
-  vendor: the makers of MX Linux
+  vendor: the MX Linux team
   names: [mxlinux]
   is_appliance: true
   is_only_named: true
 neo4j:
   title: Neo4j
-  vendor: the makers of Neo4j
+  vendor: the Neo4j team
   packages: [neo4j]
 neos:
   title: Neos (software)
-  vendor: the makers of Neos
+  vendor: the Neos team
   names: [neoscms]
   ordinary_names: [Neos]
   vendor_words: [neos]
   packages: [neos]
 nestjs:
   title: NestJS
-  vendor: the makers of NestJS
+  vendor: the NestJS team
   ordinary_names: [nest]
   packages: [nestjs]
   is_only_named: true
@@ -1217,19 +1207,19 @@ netbackup-appliance-os:
   is_only_named: true
 netbsd:
   title: NetBSD
-  vendor: the makers of NetBSD
+  vendor: the NetBSD team
   vendor_words: [netbsd]
   is_appliance: true
   is_only_named: true
 nextjs:
   title: Next.js
-  vendor: the makers of Next.js
+  vendor: the Next.js team
   names: [nextjs, nextdotjs]
   packages: [nextjs]
   is_only_named: true
 nix:
   title: nix (software)
-  vendor: the makers of nix
+  vendor: the nix team
   names: [nixlang]
   ordinary_names: [nix]
   vendor_words: [nixos]
@@ -1237,7 +1227,7 @@ nix:
   is_only_named: true
 nixos:
   title: NixOS
-  vendor: the makers of NixOS
+  vendor: the NixOS team
   names: [nixoslinux]
   vendor_words: [nixos]
   is_appliance: true
@@ -1250,19 +1240,19 @@ nomad:
   packages: [nomad-scheduler]
 notepad-plus-plus:
   title: Notepad++
-  vendor: the makers of Notepad++
+  vendor: the Notepad++ team
   names: [notepad plus plus]
   packages: [notepad-plus-plus]
   is_only_named: true
 numpy:
   title: NumPy
-  vendor: the makers of NumPy
+  vendor: the NumPy team
   vendor_words: [numpy]
   packages: [numpy]
   is_only_named: true
 nura:
   title: Nura
-  vendor: the makers of Nura
+  vendor: the Nura team
   names: [postmarketos]
   is_appliance: true
   is_only_named: true
@@ -1272,37 +1262,37 @@ nutanix-files:
   vendor_words: [Nutanix]
 nuxt:
   title: Nuxt
-  vendor: the makers of Nuxt
+  vendor: the Nuxt team
   vendor_words: [nuxt]
   packages: [nuxt]
   is_only_named: true
 nvm:
   title: nvm (software)
-  vendor: the makers of nvm
+  vendor: the nvm team
   ordinary_names: [nvm]
   packages: [nvm]
   is_only_named: true
 omnissa-horizon:
   title: Omnissa Horizon
-  vendor: the makers of Omnissa Horizon
+  vendor: the Omnissa Horizon team
   names: [vmwarehorizon, vmware horizon, omnissahorizon]
   ordinary_names: [horizon]
   is_only_named: true
 oniguruma:
   title: Oniguruma
-  vendor: the makers of Oniguruma
+  vendor: the Oniguruma team
   vendor_words: [oniguruma_project]
   packages: [oniguruma, libonig]
   is_only_named: true
 openbao:
   title: OpenBao
-  vendor: the makers of OpenBao
+  vendor: the OpenBao team
   names: [open bao]
   ordinary_names: [bao]
   packages: [openbao]
 openbsd:
   title: OpenBSD
-  vendor: the makers of OpenBSD
+  vendor: the OpenBSD team
   vendor_words: [openbsd]
   is_appliance: true
   is_only_named: true
@@ -1314,38 +1304,38 @@ openjdk-builds-from-oracle:
   packages: [openjdk-builds-from-oracle]
 openssl:
   title: OpenSSL
-  vendor: the makers of OpenSSL
+  vendor: the OpenSSL team
   vendor_words: [openssl]
   packages: [openssl]
   is_only_named: true
 opentofu:
   title: OpenTofu
-  vendor: the makers of OpenTofu
+  vendor: the OpenTofu team
   names: [open tofu]
   ordinary_names: [tofu]
   packages: [opentofu]
   is_only_named: true
 openvpn:
   title: OpenVPN
-  vendor: the makers of OpenVPN
+  vendor: the OpenVPN team
   packages: [openvpn]
   is_only_named: true
 openwrt:
   title: OpenWrt
-  vendor: the makers of OpenWrt
+  vendor: the OpenWrt team
   names: [open wrt]
   is_appliance: true
   is_only_named: true
 openzfs:
   title: OpenZFS
-  vendor: the makers of OpenZFS
+  vendor: the OpenZFS team
   ordinary_names: [zfs]
   vendor_words: [openzfs]
   packages: [openzfs]
   is_only_named: true
 opnsense:
   title: OPNsense
-  vendor: the makers of OPNsense
+  vendor: the OPNsense team
   vendor_words: [opnsense]
   is_appliance: true
 oracle-apex:
@@ -1361,7 +1351,7 @@ oracle-graalvm:
   packages: [graalvm]
 otobo:
   title: OTOBO
-  vendor: the makers of OTOBO
+  vendor: the OTOBO team
   packages: [otobo]
 pan-gp:
   title: Palo Alto Networks GlobalProtect App
@@ -1372,80 +1362,80 @@ pan-gp:
   is_only_named: true
 perl:
   title: Perl
-  vendor: the makers of Perl
+  vendor: the Perl team
   vendor_words: [perl]
   packages: [perl, perl-base]
 pgadmin:
   title: pgAdmin
-  vendor: the makers of pgAdmin
+  vendor: the pgAdmin team
   names: [pgadmin4]
   vendor_words: [pgadmin]
   packages: [pgadmin#]
   is_only_named: true
 phoenix-framework:
   title: Phoenix Framework
-  vendor: the makers of Phoenix Framework
+  vendor: the Phoenix Framework team
   names: [phoenixframework]
   ordinary_names: [phoenix]
   packages: [phoenix-framework]
   is_only_named: true
 phpbb:
   title: phpBB
-  vendor: the makers of phpBB
+  vendor: the phpBB team
   vendor_words: [phpbb]
   packages: [phpbb]
 phpmyadmin:
   title: phpMyAdmin
-  vendor: the makers of phpMyAdmin
+  vendor: the phpMyAdmin team
   vendor_words: [phpmyadmin]
   packages: [phpmyadmin]
 pigeonhole:
   title: Pigeonhole (software)
-  vendor: the makers of Pigeonhole
+  vendor: the Pigeonhole team
   names: [dovecot pigeonhole]
   ordinary_names: [Pigeonhole]
   vendor_words: [dovecot]
   packages: [dovecot-pigeonhole]
 plesk:
   title: Plesk
-  vendor: the makers of Plesk
+  vendor: the Plesk team
   vendor_words: [plesk]
 plone:
   title: Plone
-  vendor: the makers of Plone
+  vendor: the Plone team
   vendor_words: [plone]
   packages: [plone]
 pnpm:
   title: pnpm
-  vendor: the makers of pnpm
+  vendor: the pnpm team
   vendor_words: [pnpm]
   packages: [pnpm]
   is_only_named: true
 podman:
   title: Podman
-  vendor: the makers of Podman
+  vendor: the Podman team
   vendor_words: [podman_project]
   packages: [podman]
   is_only_named: true
 pop-os:
   title: Pop!_OS
-  vendor: the makers of Pop!_OS
+  vendor: the Pop!_OS team
   names: [popos]
   is_appliance: true
   is_only_named: true
 privatebin:
   title: PrivateBin
-  vendor: the makers of PrivateBin
+  vendor: the PrivateBin team
   vendor_words: [privatebin]
   packages: [privatebin]
 proftpd:
   title: ProFTPD
-  vendor: the makers of ProFTPD
+  vendor: the ProFTPD team
   vendor_words: [proftpd]
   packages: [proftpd]
 prometheus:
   title: Prometheus
-  vendor: the makers of Prometheus
+  vendor: the Prometheus team
   vendor_words: [prometheus]
   packages: [prometheus]
 protractor:
@@ -1469,26 +1459,26 @@ proxmox-mail-gateway:
   is_appliance: true
 puppet:
   title: Puppet
-  vendor: the makers of Puppet
+  vendor: the Puppet team
   names: [puppet osp, puppet agent]
   vendor_words: [puppet]
   packages: [puppet]
 qt:
   title: Qt
-  vendor: the makers of Qt
+  vendor: the Qt team
   vendor_words: [qt]
   packages: [qt]
   is_only_named: true
 quarkus-framework:
   title: Quarkus
-  vendor: the makers of Quarkus
+  vendor: the Quarkus team
   names: [quarkus framework]
   vendor_words: [quarkus]
   packages: [quarkus]
   is_only_named: true
 quasar:
   title: Quasar (software)
-  vendor: the makers of Quasar
+  vendor: the Quasar team
   ordinary_names: [Quasar]
   packages: [quasar]
   is_only_named: true
@@ -1500,7 +1490,7 @@ rancher:
   packages: [rancher]
 react:
   title: React.js
-  vendor: the makers of React.js
+  vendor: the React.js team
   names: [ReactJS]
   ordinary_names: [React]
   vendor_words: [facebook]
@@ -1508,7 +1498,7 @@ react:
   is_only_named: true
 react-native:
   title: React Native
-  vendor: the makers of React Native
+  vendor: the React Native team
   vendor_words: [facebook]
   packages: [react-native]
   is_only_named: true
@@ -1531,30 +1521,30 @@ red-hat-satellite:
   vendor_words: [Red Hat]
 redmine:
   title: Redmine
-  vendor: the makers of Redmine
+  vendor: the Redmine team
   vendor_words: [redmine]
   packages: [redmine]
 renovate:
   title: Renovate CLI
-  vendor: the makers of Renovate CLI
+  vendor: the Renovate CLI team
   ordinary_names: [renovate]
   packages: [renovate]
   is_only_named: true
 robo:
   title: Robo (software)
-  vendor: the makers of Robo
+  vendor: the Robo team
   ordinary_names: [Robo]
   packages: [robo]
   is_only_named: true
 rocket-chat:
   title: Rocket.Chat
-  vendor: the makers of Rocket.Chat
+  vendor: the Rocket.Chat team
   names: [rocketchat]
   packages: [rocketchat-server]
   is_only_named: true
 roundcube:
   title: Roundcube Webmail
-  vendor: the makers of Roundcube Webmail
+  vendor: the Roundcube Webmail team
   names: [roundcube]
   vendor_words: [roundcube]
   packages: [roundcube]
@@ -1566,11 +1556,11 @@ routeros:
   is_only_named: true
 rtpengine:
   title: rtpengine
-  vendor: the makers of rtpengine
+  vendor: the rtpengine team
   packages: [rtpengine]
 ruby-on-rails:
   title: Ruby on Rails
-  vendor: the makers of Ruby on Rails
+  vendor: the Ruby on Rails team
   names: [rails, rubyonrails]
   ordinary_names: [ror, roro]
   vendor_words: [rubyonrails]
@@ -1578,21 +1568,21 @@ ruby-on-rails:
   is_only_named: true
 rust:
   title: Rust (software)
-  vendor: the makers of Rust
+  vendor: the Rust team
   names: [rustlang, rust lang]
   ordinary_names: [Rust]
   vendor_words: [rust-lang]
   packages: [rust]
 salt:
   title: SaltStack
-  vendor: the makers of SaltStack
+  vendor: the SaltStack team
   ordinary_names: [Salt]
   vendor_words: [saltstack]
   editions: [Salt]
   packages: [salt]
 samba:
   title: Samba
-  vendor: the makers of Samba
+  vendor: the Samba team
   packages: [samba]
 sapmachine:
   title: SapMachine
@@ -1601,23 +1591,23 @@ sapmachine:
   packages: [sapmachine]
 scala:
   title: Scala
-  vendor: the makers of Scala
+  vendor: the Scala team
   names: [scala lang]
   vendor_words: [scala-lang]
   packages: [scala]
 shopware:
   title: Shopware
-  vendor: the makers of Shopware
+  vendor: the Shopware team
   vendor_words: [shopware]
   packages: [shopware]
 silverstripe:
   title: Silverstripe CMS
-  vendor: the makers of Silverstripe CMS
+  vendor: the Silverstripe CMS team
   names: [silverstripe, silverstripe framework]
   packages: [silverstripe]
 slackware:
   title: Slackware Linux
-  vendor: the makers of Slackware Linux
+  vendor: the Slackware Linux team
   names: [slackware, slackwarelinux]
   vendor_words: [slackware]
   is_appliance: true
@@ -1649,7 +1639,7 @@ sonarqube-server:
   vendor_words: [SonarSource]
 sourcegraph:
   title: Sourcegraph
-  vendor: the makers of Sourcegraph
+  vendor: the Sourcegraph team
   vendor_words: [sourcegraph]
   packages: [sourcegraph]
 spring-cloud:
@@ -1673,25 +1663,25 @@ spring-security:
   is_only_named: true
 sqlite:
   title: SQLite
-  vendor: the makers of SQLite
+  vendor: the SQLite team
   names: [sqlite3]
   vendor_words: [sqlite]
   packages: [sqlite]
   is_only_named: true
 statamic:
   title: Statamic
-  vendor: the makers of Statamic
+  vendor: the Statamic team
   vendor_words: [statamic]
   packages: [statamic]
 steamos:
   title: SteamOS
-  vendor: the makers of SteamOS
+  vendor: the SteamOS team
   vendor_words: [valvesoftware]
   is_appliance: true
   is_only_named: true
 strapi:
   title: Strapi
-  vendor: the makers of Strapi
+  vendor: the Strapi team
   packages: [strapi]
   is_only_named: true
 suse-linux-micro:
@@ -1708,54 +1698,54 @@ suse-manager:
   vendor_words: [SUSE]
 svelte:
   title: Svelte (software)
-  vendor: the makers of Svelte
+  vendor: the Svelte team
   ordinary_names: [Svelte]
   vendor_words: [svelte]
   packages: [svelte]
   is_only_named: true
 sylius:
   title: Sylius
-  vendor: the makers of Sylius
+  vendor: the Sylius team
   vendor_words: [sylius]
   packages: [sylius]
   is_only_named: true
 symfony:
   title: Symfony
-  vendor: the makers of Symfony
+  vendor: the Symfony team
   vendor_words: [sensiolabs]
   packages: [symfony]
   is_only_named: true
 tails:
   title: Tails (software)
-  vendor: the makers of Tails
+  vendor: the Tails team
   ordinary_names: [Tails]
   vendor_words: [tails_project]
   is_appliance: true
   is_only_named: true
 tailwind-css:
   title: Tailwind CSS
-  vendor: the makers of Tailwind CSS
+  vendor: the Tailwind CSS team
   names: [tailwind, tailwindcss]
   packages: [tailwindcss]
   is_only_named: true
 tarantool:
   title: Tarantool
-  vendor: the makers of Tarantool
+  vendor: the Tarantool team
   vendor_words: [tarantool]
   packages: [tarantool]
 tarteaucitron:
   title: tarteaucitron
-  vendor: the makers of tarteaucitron
+  vendor: the tarteaucitron team
   vendor_words: [amauri]
   packages: [tarteaucitron]
   is_only_named: true
 telegraf:
   title: Telegraf
-  vendor: the makers of Telegraf
+  vendor: the Telegraf team
   packages: [telegraf]
 teleport:
   title: Teleport (software)
-  vendor: the makers of Teleport
+  vendor: the Teleport team
   ordinary_names: [Teleport]
   vendor_words: [goteleport]
   packages: [teleport]
@@ -1768,61 +1758,61 @@ terraform:
   is_only_named: true
 thumbor:
   title: Thumbor
-  vendor: the makers of Thumbor
+  vendor: the Thumbor team
   packages: [thumbor]
 traefik:
   title: Traefik
-  vendor: the makers of Traefik
+  vendor: the Traefik team
   vendor_words: [traefik]
   packages: [traefik]
 truenas:
   title: TrueNAS
-  vendor: the makers of TrueNAS
+  vendor: the TrueNAS team
   editions: [SCALE, CORE, Community, Enterprise]
   is_appliance: true
   is_only_named: true
 twig:
   title: Twig (software)
-  vendor: the makers of Twig
+  vendor: the Twig team
   ordinary_names: [Twig]
   vendor_words: [symfony]
   packages: [twig]
   is_only_named: true
 typo3:
   title: TYPO3
-  vendor: the makers of TYPO3
+  vendor: the TYPO3 team
   packages: [typo#]
 umbraco:
   title: Umbraco CMS
-  vendor: the makers of Umbraco CMS
+  vendor: the Umbraco CMS team
   names: [umbraco]
   vendor_words: [umbraco]
 unity:
   title: Unity (software)
-  vendor: the makers of Unity
+  vendor: the Unity team
   names: [unity3d]
   ordinary_names: [Unity]
   packages: [unity]
   is_only_named: true
 unrealircd:
   title: UnrealIRCd
-  vendor: the makers of UnrealIRCd
+  vendor: the UnrealIRCd team
   vendor_words: [unrealircd]
   packages: [unrealircd]
 valkey:
   title: Valkey
-  vendor: the makers of Valkey
+  vendor: the Valkey team
   vendor_words: [lfprojects]
   packages: [valkey]
 varnish:
   title: Varnish
-  vendor: the makers of Varnish
+  vendor: the Varnish team
   names: [varnish cache]
   vendor_words: [varnish_cache_project]
   packages: [varnish]
 vinyl-cache:
   title: Vinyl Cache
-  vendor: the makers of Vinyl Cache
+  vendor: the Vinyl Cache team
   vendor_words: [varnish_cache_project]
   packages: [varnish]
 visionos:
@@ -1832,7 +1822,7 @@ visionos:
   vendor_words: [Apple]
   is_appliance: true
   is_only_named: true
-visual-cobol: {title: Visual COBOL, vendor: the makers of Visual COBOL}
+visual-cobol: {title: Visual COBOL, vendor: the Visual COBOL team}
 visual-studio:
   title: Microsoft Visual Studio
   vendor: Microsoft
@@ -1841,7 +1831,7 @@ visual-studio:
   is_only_named: true
 vitess:
   title: Vitess
-  vendor: the makers of Vitess
+  vendor: the Vitess team
   vendor_words: [linuxfoundation]
   packages: [vitess]
 vmware-harbor-registry:
@@ -1864,19 +1854,19 @@ vmware-srm:
   vendor_words: [VMware]
 vue:
   title: Vue
-  vendor: the makers of Vue
+  vendor: the Vue team
   names: [vuejs]
   packages: [vue.js]
   is_only_named: true
 vuetify:
   title: Vuetify
-  vendor: the makers of Vuetify
+  vendor: the Vuetify team
   vendor_words: [vuetifyjs]
   packages: [vuetify]
   is_only_named: true
 wagtail:
   title: Wagtail (software)
-  vendor: the makers of Wagtail
+  vendor: the Wagtail team
   ordinary_names: [Wagtail]
   vendor_words: [torchbox]
   packages: [wagtail]
@@ -1890,36 +1880,36 @@ watchos:
   is_only_named: true
 weakforced:
   title: Weakforced
-  vendor: the makers of Weakforced
+  vendor: the Weakforced team
   names: [wforce]
   packages: [weakforced]
 weechat:
   title: WeeChat
-  vendor: the makers of WeeChat
+  vendor: the WeeChat team
   vendor_words: [weechat]
   packages: [weechat]
   is_only_named: true
 wireshark:
   title: Wireshark
-  vendor: the makers of Wireshark
+  vendor: the Wireshark team
   vendor_words: [wireshark]
   packages: [wireshark]
   is_only_named: true
 wordpress:
   title: WordPress
-  vendor: the makers of WordPress
+  vendor: the WordPress team
   vendor_words: [wordpress]
   packages: [wordpress]
 yarn:
   title: Yarn (software)
-  vendor: the makers of Yarn
+  vendor: the Yarn team
   ordinary_names: [Yarn]
   vendor_words: [yarnpkg]
   packages: [yarn]
   is_only_named: true
 yocto:
   title: Yocto Project
-  vendor: the makers of Yocto Project
+  vendor: the Yocto Project team
   names: [yocto]
   vendor_words: [linuxfoundation]
   is_appliance: true
@@ -1928,7 +1918,7 @@ youtrack:
   title: YouTrack
   vendor: JetBrains
   vendor_words: [JetBrains]
-zentyal: {title: Zentyal, vendor: the makers of Zentyal, is_appliance: true, is_only_named: true}
+zentyal: {title: Zentyal, vendor: the Zentyal team, is_appliance: true, is_only_named: true}
 zookeeper:
   title: Apache ZooKeeper
   vendor: Apache

@@ -11,6 +11,7 @@
 # builds             the products of which it may be any. Their dates count for a release that has none of its own.
 # drops_leading_one  1.8 means 8
 # is_system_tool     a distribution installs it for its own use, so its package is only counted
+# is_only_named      a desktop program or a library, which decides nothing in a list of installed software
 # is_appliance       it may stand in place of an operating system
 # updated_in_place   the major version whose releases replace each other, so that only the newest on a machine counts
 # included_in        the release of that series which an operating system comes with. No older one counts there.
@@ -453,6 +454,7 @@ fortios:
   title: FortiOS
   vendor: Fortinet
   vendor_words: [Fortinet, FortiGate]
+  editions: [GA, M, F]  # "FortiOS v7.2.8 build1639 (GA.M)"
   lowest: 4
   is_appliance: true
 pan-os:
@@ -473,6 +475,7 @@ big-ip:
 netapp-ontap:
   title: ONTAP
   vendor: NetApp
+  ordinary_names: [NetApp]  # "NetApp Release 9.13.1P8"
   vendor_words: [NetApp, Clustered Data]
   lowest: 7
   is_appliance: true

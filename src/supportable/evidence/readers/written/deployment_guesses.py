@@ -10,10 +10,11 @@ from supportable.evidence.readers.reader import Evidence
 from supportable.evidence.readers.written.deployment_details import KeyLine
 from supportable.evidence.readers.written.deployment_keys import NOTE_KEYS
 from supportable.evidence.readers.written.deployment_lines import read_lines, read_lines_of_nodes
-from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, OS_RELEASE
 from supportable.files.strict_yaml import parse_yaml_tree
 from supportable.files.yaml_nodes import YamlMapping, YamlScalar
 from supportable.names.aliases import PRODUCT_KINDS, choose_field, closest_alias
+from supportable.products.catalogue import is_appliance
 
 _CLUSTER_KEYS = ("nodes", "hosts", "cluster")
 _JSON_PAIR = re.compile(r'"(\w[\w .-]{0,40})" ?: ?"?([^"{}\[,\n]{0,300})')
@@ -58,4 +59,6 @@ def _read_loosely(evidence: Evidence, *, is_json: bool) -> YamlMapping:
 
 def _names_a_product(line: KeyLine) -> bool:
     """Whether a line has a product with a number in it. Settings of other programs say `os: windows`, or have a section `postgresql`."""
-    return line.field in PRODUCT_KINDS and any(map(str.isdigit, line.text)) and choose_field(line.text, PRODUCT_KINDS) is not None
+    if line.field not in PRODUCT_KINDS or not any(map(str.isdigit, line.text)):
+        return False
+    return choose_field(line.text, PRODUCT_KINDS) is not None or (line.field == OS_RELEASE and is_appliance(line.text))

@@ -26,6 +26,7 @@ from supportable.fleet.inventory.mapping import cell_values
 from supportable.fleet.inventory.mapping.known_exports import read_windows_version
 from supportable.names import name_of
 from supportable.names.short_releases import KERNEL
+from supportable.products.catalogue import find_generated_product
 
 RELEASE_FIELD_BY_ROLE = {"system": "nodes.os.release", "product": "workload.release"}
 _TEXTS_TRIED = 500
@@ -151,11 +152,15 @@ def find_extra_strategies(
 
 def names_release(role: str, text: str, *, whole: bool = True) -> bool:
     """Whether a text names a release. With `whole`, it says nothing else."""
-    return _is_release(role, text, value_roles.read_as_role(role, text, whole=whole))
+    meaning = value_roles.read_as_role(role, text, whole=whole)
+    return RELEASE_FIELD_BY_ROLE.get(role) in meaning or value_roles.is_listed_application(role, text)
 
 
 def _is_release(role: str, text: str, meaning: cell_values.CellFacts) -> bool:
-    return RELEASE_FIELD_BY_ROLE.get(role) in meaning or value_roles.is_listed_application(role, text)
+    """Whether a text names a release, in a column that has this role. Only there does a generated name count."""
+    if RELEASE_FIELD_BY_ROLE.get(role) in meaning or value_roles.is_listed_application(role, text):
+        return True
+    return role == "product" and cell_values.is_numbered_name(text) and find_generated_product(text) is not None
 
 
 def _read_by_header(role: str, profile: ColumnProfile) -> NameStrategy | None:
