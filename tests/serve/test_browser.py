@@ -9,8 +9,9 @@ import pytest
 from accessibility import faults
 from prerequisites import INPUTS, library, program
 from running_console import EXAMPLES, FENCING_OFF, INVENTORY, MAIL, consoles_time
-from supportable.serve.access import people
+from supportable.serve.access import signing_in
 from supportable.serve.running.application import ROUTES
+from supportable.serve.storage import people
 from supportable.serve.storage.answers import system_id
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.sources import AnswerSource
@@ -79,7 +80,7 @@ def viewer(browser, console):
     console.enter(console.open_case("mail"), kind="act", party="support-provider", act="request-removal")
     console.api.post("/fleets", files={"export": ("shown.csv", INVENTORY)})
     with consoles_time(), open_database(console.database) as database:
-        people.record(database, people.person_from("17", "Zoe", "", []))
+        people.record(database, signing_in.person_from("17", "Zoe", "", []))
         database.commit()
     console.ready("/systems.csv")
     yield from signed_in(browser, console, True)

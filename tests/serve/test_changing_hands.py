@@ -10,9 +10,10 @@ from running_console import DAY, EXAMPLES, FENCING_OFF, FIXED
 from supportable.serve.access.roles import ENGINEER, Grant
 from supportable.serve.config import Settings
 from supportable.serve.notify import routing
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
+from supportable.serve.notify.settings import NotificationSettings, Recipient
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database
+from supportable.serve.storage.outbox import MAIL
 from team_server import bundle
 
 pytestmark = pytest.mark.system("long sessions with a console")

@@ -15,11 +15,12 @@ from supportable.answer.groups import Group
 from supportable.serve import clock, standing
 from supportable.serve.config import Settings
 from supportable.serve.notify import content, routing, scans
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
+from supportable.serve.notify.settings import NotificationSettings, Recipient
 from supportable.serve.storage import group_counts, selection, trend
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.orders import ORDERS, WITHIN_GROUPS
+from supportable.serve.storage.outbox import MAIL
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes
 from supportable.serve.storage.summaries import STATUSES, WARNING, AnswerSummary, summary_from_json, summary_of, summary_to_json

@@ -9,7 +9,7 @@ from mail_server import MailServer, eventually
 from openid_provider import config_for, real_provider
 from prerequisites import library, program
 from real_cluster import Cluster, alone, cluster_script
-from supportable.serve.notify import outbox
+from supportable.serve.storage import outbox
 from supportable.serve.storage.database import open_database
 from team_server import RHEL, Server, bundle, free_port
 

@@ -22,12 +22,13 @@ from supportable.serve import clock, console
 from supportable.serve.access.roles import Requester
 from supportable.serve.config import Settings
 from supportable.serve.notify import routing
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
+from supportable.serve.notify.settings import NotificationSettings, Recipient
 from supportable.serve.renewing import renewal
 from supportable.serve.running.application import application
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.outbox import MAIL
 from supportable.serve.work.workers import Workers
 
 ORIGIN, API = "http://127.0.0.1:8000", "/api/v1/local"

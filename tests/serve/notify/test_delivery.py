@@ -20,10 +20,12 @@ from mail_server import MailServer, WebhookReceiver, certificate, eventually, st
 from running_console import database_for
 from supportable.errors import UsageError
 from supportable.serve.config import read_config
-from supportable.serve.notify import content, events, notifier, outbox, posting, webhook
-from supportable.serve.notify.outbox import Audience, Undelivered
+from supportable.serve.notify import attempts, content, notifier, posting, webhook
+from supportable.serve.notify.attempts import Undelivered
+from supportable.serve.storage import events, outbox
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.outbox import Audience
 
 KEY = b"k" * 32
 HOSTILE = (
@@ -204,7 +206,7 @@ def test_a_webhook_is_signed_follows_no_redirect_and_has_a_time_limit(tmp_path, 
 def test_an_unreachable_target_loses_nothing_and_delays_no_other(tmp_path, monkeypatch):
     """Mail waits for its server, a webhook that hangs delays no other, and permanent refusals stay visible until they are retried."""
     monkeypatch.setattr(notifier, "POLL_S", 0.05)
-    monkeypatch.setattr(outbox, "FIRST_DELAY_S", 1)
+    monkeypatch.setattr(attempts, "FIRST_DELAY_S", 1)
     folder, server, released = Folder(tmp_path, url=database_for(tmp_path)), MailServer(), Flag()
     server.replies["left@example.com"] = "550 no such user"
     with WebhookReceiver() as receiver:
@@ -244,7 +246,7 @@ def test_retries_back_off_and_stop_after_about_five_days(tmp_path):
         outbox.add(database, "mail", "a@example.com", Audience(), content.payload_for_test())
         delays = []
         while waiting := outbox.list_due(database):
-            outbox.record_attempt(database, outbox.load_due(database, waiting[0].id), Undelivered("down"))
+            attempts.record_attempt(database, outbox.load_due(database, waiting[0].id), Undelivered("down"))
             assert not outbox.list_due(database)
             next_at = outbox.list_recent(database)[0].next_at
             delays.append(datetime.fromisoformat(next_at).timestamp() - time.time())
@@ -262,7 +264,8 @@ from pathlib import Path
 from supportable.serve.config import read_config
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.folder import Folder
-from supportable.serve.notify import events, notifier, outbox
+from supportable.serve.storage import events, outbox
+from supportable.serve.notify import notifier
 
 folder, commit, notifier.POLL_S = Folder(Path(sys.argv[1])), Database.commit, 0.02
 settings = read_config(folder.path / "team.yaml")

@@ -14,14 +14,15 @@ from supportable.serve import clock
 from supportable.serve.config import Settings
 from supportable.serve.identifying.identity import ClusterIdentity
 from supportable.serve.notify import imports, routing, scans
-from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.notify.returned_risks import scan_acceptances
-from supportable.serve.notify.settings import MAIL, SETTLE_HOURS, NotificationSettings, Recipient
+from supportable.serve.notify.settings import SETTLE_HOURS, NotificationSettings, Recipient
 from supportable.serve.standing import current_cutoffs
 from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers, system_id
 from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.outbox import MAIL
+from supportable.serve.storage.reminders import finish_pass
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes, StoredFleet
 from supportable.serve.storage.summaries import AnswerSummary, StoredProblem

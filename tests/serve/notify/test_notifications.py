@@ -17,15 +17,16 @@ from supportable.case.log.command_types import EntryDetails, RecordEntry
 from supportable.case.stores.places import open_store
 from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
-from supportable.serve.access import people
 from supportable.serve.access.roles import TOKEN_RIGHTS, Grant
 from supportable.serve.config import Settings
-from supportable.serve.notify import content, outbox, routing, scans
-from supportable.serve.notify.reminders import finish_pass
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
-from supportable.serve.storage import acceptances, sources
+from supportable.serve.notify import content, routing, scans
+from supportable.serve.notify.attempts import Undelivered
+from supportable.serve.notify.settings import NotificationSettings, Recipient
+from supportable.serve.storage import acceptances, outbox, people, sources
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers
 from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.outbox import MAIL
+from supportable.serve.storage.reminders import finish_pass
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes
 from supportable.serve.storage.summaries import AnswerSummary, StoredProblem
 
@@ -334,5 +335,5 @@ def test_a_waiting_message_is_not_sent_to_a_recipient_who_lost_the_owner(databas
 
     assert routing.recipient_of(database, settings_of(Recipient(MAIL, "red")), message).target == "red"
     for changed in (Recipient(MAIL, "red", ("Blue",)), EVERYBODY):
-        with pytest.raises(outbox.Undelivered, match="no longer lists"):
+        with pytest.raises(Undelivered, match="no longer lists"):
             routing.recipient_of(database, settings_of(changed), message)

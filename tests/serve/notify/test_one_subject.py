@@ -7,13 +7,13 @@ import pytest
 from mail_server import MailServer, eventually
 from running_console import MAIL as MAIL_FILES
 from running_console import REUSE_WORKERS
-from supportable.serve.access import people
 from supportable.serve.access.roles import Grant, Requester
 from supportable.serve.config import Settings
 from supportable.serve.notify import routing, scans
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
-from supportable.serve.storage import keys
+from supportable.serve.notify.settings import NotificationSettings, Recipient
+from supportable.serve.storage import keys, people
 from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.outbox import MAIL
 from team_server import ACCESS, Server, bundle
 
 API = "/api/v1/local"

@@ -14,10 +14,12 @@ from mail_server import WebhookReceiver, certificate, eventually
 from running_console import database_for
 from stand_ins import Chat, Microsoft365, Proxy, TokenEndpoint, answer
 from supportable.serve.config import read_config
-from supportable.serve.notify import content, events, notifier, outbox, posting
-from supportable.serve.notify.outbox import Audience, LoginRefused, Undelivered
+from supportable.serve.notify import content, notifier, posting
+from supportable.serve.notify.attempts import LoginRefused, Undelivered
+from supportable.serve.storage import events, outbox
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.outbox import Audience
 
 pytestmark = pytest.mark.filterwarnings("ignore:.*login_data")
 ORIGIN = "https://supportable.example.com"

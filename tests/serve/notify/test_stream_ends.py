@@ -11,10 +11,11 @@ from supportable import Advisor, read_files
 from supportable.answer.endings import Ending
 from supportable.serve.config import Settings
 from supportable.serve.notify import routing
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
+from supportable.serve.notify.settings import NotificationSettings, Recipient
 from supportable.serve.renewing import deployment_answers
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.outbox import MAIL
 from supportable.serve.storage.summaries import CONDITIONAL, summary_of
 
 pytestmark = pytest.mark.system("long sessions with a console")

@@ -14,9 +14,8 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.evidence.waiver import Ending, Waiver
 from supportable.facts.fact import Source
 from supportable.serve import clock
-from supportable.serve.notify import events
 from supportable.serve.renewing import deployment_answers
-from supportable.serve.storage import selection
+from supportable.serve.storage import events, selection
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json

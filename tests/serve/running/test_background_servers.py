@@ -15,13 +15,14 @@ from supportable.evidence.read import Reading, read_evidence
 from supportable.serve import cooperation
 from supportable.serve.config import Settings
 from supportable.serve.cooperation import BackgroundLock
-from supportable.serve.notify import events, notifier, outbox
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
+from supportable.serve.notify import notifier
 from supportable.serve.notify.settings import MailServer as MailSettings
+from supportable.serve.notify.settings import NotificationSettings, Recipient
 from supportable.serve.renewing import renewal
-from supportable.serve.storage import selection
+from supportable.serve.storage import events, outbox, selection
 from supportable.serve.storage.database import open_database, upgrade
 from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.outbox import MAIL
 from supportable.serve.storage.selection import Selection
 
 pytestmark = pytest.mark.system("needs PostgreSQL")

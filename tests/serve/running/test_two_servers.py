@@ -4,7 +4,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 
 from mail_server import MailServer, eventually
-from supportable.serve.notify import outbox
+from supportable.serve.storage import outbox
 from supportable.serve.storage.database import open_database
 from team_server import ACCESS, Server, bundle, token_of
 

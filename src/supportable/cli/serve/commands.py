@@ -186,7 +186,8 @@ def _token_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _token(options: argparse.Namespace) -> int:
-    from supportable.serve.access import audit, owner_names, tokens
+    from supportable.serve.access import owner_names, tokens
+    from supportable.serve.storage import audit
 
     require_choice(options.may, tuple(TOKEN_RIGHTS), "right")
     if (options.may == "send") != bool(options.deployment):

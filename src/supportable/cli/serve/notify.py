@@ -17,10 +17,11 @@ def _run(options: argparse.Namespace) -> int:
     if find_spec("httpx2") is None:
         raise SupportableError("notifications need the package `httpx2`", hint=f"install it: {install_command('serve')}")
     from supportable.serve.config import read_config
+    from supportable.serve.notify.attempts import LoginRefused, Undelivered
     from supportable.serve.notify.content import payload_for_test
     from supportable.serve.notify.notifier import deliver
-    from supportable.serve.notify.outbox import Audience, LoginRefused, Undelivered, new_message
-    from supportable.serve.notify.settings import MAIL, WebhookFormat
+    from supportable.serve.notify.settings import WebhookFormat
+    from supportable.serve.storage.outbox import MAIL, Audience, new_message
 
     notifications = read_config(Path(options.config)).notifications
     if notifications is None or not notifications.recipients:

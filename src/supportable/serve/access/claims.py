@@ -9,8 +9,9 @@ Person(account='https://id.example 17', name='Eva', email='', groups=('dba',), s
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 
-from supportable.serve.access.people import Person, person_from
+from supportable.serve.access.signing_in import person_from
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage.people import Person
 
 Claims = Mapping[str, Any]
 QUOTED_MAX = 600

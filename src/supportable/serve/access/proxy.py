@@ -7,9 +7,10 @@ from hmac import compare_digest
 
 from starlette.datastructures import Headers
 
-from supportable.serve.access.people import Person, person_from
+from supportable.serve.access.signing_in import person_from
 from supportable.serve.config import Proxy
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage.people import Person
 
 
 def person_in(headers: Headers, proxy: Proxy) -> Person:

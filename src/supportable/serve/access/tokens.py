@@ -7,11 +7,11 @@ A token that reports to a deployment can outlast its maker's rights: when the de
 *handed over*, and from then on belongs to the system. It can still do nothing but report there.
 """
 
-from supportable.serve.access import people, visibility
+from supportable.serve.access import visibility
 from supportable.serve.access.roles import OPERATOR, TOKEN_RIGHTS, Requester
 from supportable.serve.config import Settings
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.storage import keys, sources
+from supportable.serve.storage import keys, people, sources
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.keys import AccessKey, TokenScope
@@ -35,7 +35,7 @@ def holder_of(database: Database, settings: Settings, key: AccessKey) -> Request
         return Requester(key.name, key.may, grants=OPERATOR, token=key.id, token_name=key.name)
     person = people.by_account(database, key.account) if key.account else None
     if person:
-        grants = person.who(settings).grants
+        grants = person.who(settings.grants).grants
     elif key.account:
         grants = ()  # The key's account is unknown.
     else:

@@ -2,8 +2,8 @@
 
 from starlette.responses import Response
 
-from supportable.serve.access import audit
 from supportable.serve.api.replies import PAGING, TENANT_PATH, page_reply
+from supportable.serve.storage import audit
 from supportable.serve.web.calls import Call, Route
 from supportable.serve.web.inputs import Input
 

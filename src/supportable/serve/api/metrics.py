@@ -19,9 +19,8 @@ from typing import TYPE_CHECKING, Any
 from starlette.responses import Response
 
 from supportable.serve import clock
-from supportable.serve.notify import outbox
 from supportable.serve.refusals import missing_package
-from supportable.serve.storage import acceptances, held, names, selection
+from supportable.serve.storage import acceptances, held, names, outbox, selection
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.selection import Where
 from supportable.serve.storage.summaries import END, STATUSES

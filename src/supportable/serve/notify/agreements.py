@@ -6,11 +6,11 @@ A mark for each such system has its owner and the disputed fields.
 
 import json
 
-from supportable.serve.notify import events
 from supportable.serve.notify.answer_changes import DISPUTED, Transition, agreement_event, change_event
 from supportable.serve.notify.disagreements import describe_agreement, find_disagreements
-from supportable.serve.notify.events import Event
+from supportable.serve.storage import events
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import Event
 
 _ANNOUNCED = "announced disagreement"
 

@@ -12,11 +12,11 @@ from urllib.parse import urlencode
 
 from supportable.formatting.words import day_in_words, printable
 from supportable.serve import clock
-from supportable.serve.notify import events
 from supportable.serve.notify.answer_changes import NEW
-from supportable.serve.notify.events import StoredEvent
-from supportable.serve.notify.reminders import REMINDER_DAYS
+from supportable.serve.storage import events
 from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.events import StoredEvent
+from supportable.serve.storage.reminders import REMINDER_DAYS
 
 DIGEST, TEST = "digest.weekly", "test"
 TEST_TEXT = "This is a test. Notifications from supportable can reach this address."

@@ -12,11 +12,10 @@ from supportable.formatting.numbers import many, number
 from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.config import Settings
-from supportable.serve.notify import events
 from supportable.serve.notify.content import one_line
 from supportable.serve.notify.settings import Recipient
 from supportable.serve.standing import Standing, current_cutoffs, standing_of
-from supportable.serve.storage import selection
+from supportable.serve.storage import events, selection
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.selection import Selection, Tally
 from supportable.serve.storage.summaries import END

@@ -12,10 +12,10 @@ from urllib.parse import quote, urlencode
 from supportable.errors import ErrorDetail
 from supportable.formatting.numbers import many
 from supportable.formatting.words import capitalised
-from supportable.serve.notify.events import IMPORT_FAILED, IMPORT_OVERDUE, Event
 from supportable.serve.notify.scans import announce_once, date_in_words
 from supportable.serve.storage import held, joined
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import IMPORT_FAILED, IMPORT_OVERDUE, Event
 from supportable.serve.storage.groups import Cutoffs
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, StoredFleet
 

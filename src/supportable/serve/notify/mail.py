@@ -16,10 +16,11 @@ from email.utils import format_datetime
 from typing import Any, NamedTuple
 from urllib.parse import urlencode
 
+from supportable.serve.notify.attempts import LoginRefused, Undelivered
 from supportable.serve.notify.content import one_line, text_of
-from supportable.serve.notify.outbox import LoginRefused, Message, Undelivered
 from supportable.serve.notify.posting import POST_ERRORS, connection_problem, post
 from supportable.serve.notify.settings import MailServer, NotificationSettings, OAuthClient
+from supportable.serve.storage.outbox import Message
 
 TIMEOUT_S = 30
 SUBJECT_MAX = 200

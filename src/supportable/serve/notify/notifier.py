@@ -15,17 +15,19 @@ from threading import Event, Thread
 from supportable.errors import SupportableError
 from supportable.serve.config import Settings
 from supportable.serve.cooperation import BackgroundLock
-from supportable.serve.notify import outbox, routing, scans
+from supportable.serve.notify import routing, scans
+from supportable.serve.notify.attempts import LoginRefused, Undelivered, record_attempt
 from supportable.serve.notify.imports import scan_exports
 from supportable.serve.notify.mail import send_mail
-from supportable.serve.notify.outbox import LoginRefused, Message, Undelivered
 from supportable.serve.notify.returned_risks import scan_acceptances
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
+from supportable.serve.notify.settings import NotificationSettings, Recipient
 from supportable.serve.notify.webhook import post_webhook
 from supportable.serve.refusals import refusal_of
 from supportable.serve.standing import current_cutoffs
+from supportable.serve.storage import outbox
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.folder import Folder
+from supportable.serve.storage.outbox import MAIL, Message
 from supportable.serve.storage.serving import open_cases
 
 POLL_S, SCAN_S = 1.0, 30.0
@@ -146,7 +148,7 @@ class Notifier:
         """Store the result of an attempt. While the database cannot take it, wait: going on would send the message again and again."""
         while True:
             with self._logging_errors("recording a delivery"), open_database(self._folder.database) as database:
-                state = outbox.record_attempt(database, message, failure)
+                state = record_attempt(database, message, failure)
                 database.commit()
                 return state
             if self._stopped.wait(POLL_S):

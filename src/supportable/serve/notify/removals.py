@@ -6,10 +6,10 @@ The problem may well still exist, so its disappearance must not pass for a fix.
 from functools import cache
 from urllib.parse import urlencode
 
-from supportable.serve.notify import events
 from supportable.serve.notify.answer_changes import describe_first_problem
-from supportable.serve.notify.events import SYSTEM_REMOVED, Event
+from supportable.serve.storage import events
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import SYSTEM_REMOVED, Event
 from supportable.serve.storage.sources import AnswerSource
 from supportable.serve.storage.summaries import STATUSES, AnswerSummary, summary_from_json
 

@@ -8,11 +8,10 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from supportable.formatting.words import day_in_words
-from supportable.serve.notify import events
-from supportable.serve.notify.events import RISK_RETURNED, Event
-from supportable.serve.storage import acceptances, selection
+from supportable.serve.storage import acceptances, events, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import RISK_RETURNED, Event
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.summaries import STATUSES, AnswerSummary
 

@@ -14,18 +14,20 @@ from typing import NamedTuple
 
 from supportable.formatting.words import day_in_words
 from supportable.serve import clock
-from supportable.serve.access.people import by_name, everybody
 from supportable.serve.access.roles import Requester
 from supportable.serve.access.visibility import sees_case, sees_owner
 from supportable.serve.config import Settings
-from supportable.serve.notify import content, digest, events, outbox, settling
+from supportable.serve.notify import content, digest, settling
 from supportable.serve.notify.answer_changes import is_news_of_problems
-from supportable.serve.notify.events import FOR_DIGEST, HELD, READY, Event, StoredEvent
-from supportable.serve.notify.outbox import Audience, Message, Undelivered
-from supportable.serve.notify.settings import MAIL, NotificationSettings, Recipient
+from supportable.serve.notify.attempts import Undelivered
+from supportable.serve.notify.settings import NotificationSettings, Recipient
+from supportable.serve.storage import events, outbox
 from supportable.serve.storage.acceptances import AcceptedRisks, accepted_until
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import FOR_DIGEST, HELD, READY, Event, StoredEvent
+from supportable.serve.storage.outbox import MAIL, Audience, Message
+from supportable.serve.storage.people import Person, everybody
 
 DIGEST_HOUR = 7
 HELD_MAX = timedelta(hours=1)
@@ -199,10 +201,10 @@ def _personal_shares(database: Database, settings: Settings, ready: Sequence[Sto
             by_person.setdefault(stored.event.person.casefold(), []).append(stored)
     if copies := [stored for stored in ready if stored.event.kind == events.NODE_DUPLICATED]:
         for person in everybody(database):
-            if person.who(settings).can("manage"):
+            if person.who(settings.grants).can("manage"):
                 by_person.setdefault(person.name.casefold(), []).extend(copies)
     for name, personal in by_person.items():
-        account = by_name(database, settings, name)
+        account = _person_named(database, settings, name)
         if account is None:
             continue
         person, who = account
@@ -229,7 +231,7 @@ def recipient_of(database: Database, settings: Settings, message: Message) -> Re
     notifications = settings.notifications
     assert notifications is not None
     if message.audience.person:
-        account = by_name(database, settings, message.audience.person)
+        account = _person_named(database, settings, message.audience.person)
         if account is not None:
             person, _ = account
             if person.email == message.target and notifications.allows_personal(message.target):
@@ -240,3 +242,12 @@ def recipient_of(database: Database, settings: Settings, message: Message) -> Re
     if entries and covers_all_owners:
         return entries[0]
     raise Undelivered("the configuration no longer lists this recipient for these owners", permanent=True)
+
+
+def _person_named(database: Database, settings: Settings, name: str) -> tuple[Person, Requester] | None:
+    """Return the person with a name, in any letter case, and their rights; `None` if there is none, or they have no role."""
+    person = next((person for person in everybody(database) if person.name.casefold() == name.casefold()), None)
+    if person is None:
+        return None
+    who = person.who(settings.grants)
+    return (person, who) if who.grants else None

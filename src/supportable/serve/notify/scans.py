@@ -14,13 +14,11 @@ from supportable.case.output import brief
 from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.formatting.words import day_in_words
 from supportable.serve import clock
-from supportable.serve.access import people
 from supportable.serve.config import Settings
-from supportable.serve.notify import events
-from supportable.serve.notify.events import CASE_ASSIGNED, CASE_LATE, NODE_MISSING, NODE_SILENT, TOKEN_EXPIRING, Event
-from supportable.serve.storage import keys
+from supportable.serve.storage import events, keys, people
 from supportable.serve.storage.answers import owner_label, system_id
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import CASE_ASSIGNED, CASE_LATE, NODE_MISSING, NODE_SILENT, TOKEN_EXPIRING, Event
 from supportable.serve.storage.names import missing_members
 from supportable.serve.storage.sources import AnswerSource
 
@@ -132,7 +130,7 @@ def _token_event(token: keys.ExpiringToken, holder: people.Person | None, settin
     if token.deployment:
         path, system = events.system_path("", token.deployment), system_id(AnswerSource(deployment=token.deployment), "")
     owner = token.owner
-    holders_owners = holder.who(settings).owners if holder else None
+    holders_owners = holder.who(settings.grants).owners if holder else None
     if holders_owners and len(holders_owners) == 1 and not (owner or token.deployment_name):
         # The token reaches only this owner's systems, so it is that team's news.
         (owner,) = holders_owners

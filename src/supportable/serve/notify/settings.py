@@ -16,9 +16,9 @@ from supportable.files.addresses import origin_of
 from supportable.files.yaml_checks import Problems, one_of, place_of
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, as_list
 from supportable.serve import config_values as values
-from supportable.serve.notify.events import KINDS
+from supportable.serve.storage.events import KINDS
+from supportable.serve.storage.outbox import MAIL, WEBHOOK
 
-MAIL, WEBHOOK = "mail", "webhook"
 PORTS = {"starttls": 587, "tls": 465, "none": 25}
 WEEKDAYS = ("monday", "tuesday", "wednesday", "thursday", "friday", "saturday", "sunday")
 SILENT_AFTER_HOURS = 72

@@ -15,12 +15,12 @@ from typing import Literal, NamedTuple
 
 from supportable.answer.status import OPEN
 from supportable.serve import clock
-from supportable.serve.notify import events
 from supportable.serve.notify.agreements import awaits_outcome, take_news
 from supportable.serve.notify.answer_changes import BETTER, Transition, moved_date_events
 from supportable.serve.notify.causes import POLICY, ChangeCause
-from supportable.serve.notify.events import Event
+from supportable.serve.storage import events
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import Event
 from supportable.serve.storage.sources import AnswerSource
 from supportable.serve.storage.summaries import (
     STATUSES,

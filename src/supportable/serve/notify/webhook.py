@@ -10,10 +10,11 @@ import time
 from base64 import b64encode
 from urllib.parse import unquote, urlsplit
 
+from supportable.serve.notify.attempts import Undelivered
 from supportable.serve.notify.chat import chat_body
-from supportable.serve.notify.outbox import Message, Undelivered
 from supportable.serve.notify.posting import POST_ERRORS, PostReply, connection_problem, post
 from supportable.serve.notify.settings import NotificationSettings, Recipient, WebhookFormat
+from supportable.serve.storage.outbox import Message
 
 _SECRET_MIN = 6
 """Shorter parts of a URL are ordinary words, such as `api`."""

@@ -31,7 +31,6 @@ from supportable.policy.question import PolicyQuery
 from supportable.serve import clock
 from supportable.serve.cooperation import AgreedBasis, Agreement, BackgroundLock, is_agreed, load_shared_failures, share_failures
 from supportable.serve.notify.imports import record_failures
-from supportable.serve.notify.reminders import finish_pass
 from supportable.serve.notify.settings import SILENT_AFTER_HOURS
 from supportable.serve.refusals import refusal_of
 from supportable.serve.renewing.deployment_answers import BATCH, DeploymentAnswers
@@ -43,6 +42,7 @@ from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.fleet_secrets import hide_stored_names
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.placeholders import end_risks_of_placeholders
+from supportable.serve.storage.reminders import finish_pass
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, StoredFleet
 from supportable.serve.work.fleet_answers import renew_fleet
 from supportable.serve.work.workers import RUNNING_MAX, Progress, TaskLimits, Workers

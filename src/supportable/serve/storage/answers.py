@@ -21,9 +21,8 @@ from hashlib import sha256
 from typing import NamedTuple
 
 from supportable.serve.identifying.identity import ClusterIdentity, identity_from_json, identity_to_json
-from supportable.serve.notify import events, settling
-from supportable.serve.notify.reminders import record_reminders
-from supportable.serve.storage import acceptances, joined, placeholders
+from supportable.serve.notify import settling
+from supportable.serve.storage import acceptances, events, joined, placeholders
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.differences import (
     StoredSystem,
@@ -36,6 +35,7 @@ from supportable.serve.storage.differences import (
 )
 from supportable.serve.storage.names import NAME_MAX, NamedSystem, index_names
 from supportable.serve.storage.owner_changes import note_owner_changes
+from supportable.serve.storage.reminders import record_reminders
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, FleetNotes, basis_of
 from supportable.serve.storage.summaries import STATUSES, AnswerSummary, list_reworded, summary_from_json, summary_to_json, to_filter_term
 

@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from supportable.serve import clock
 from supportable.serve.identifying.identity import identity_from_json
-from supportable.serve.notify import causes, events, removals
+from supportable.serve.notify import causes, removals
 from supportable.serve.notify.answer_changes import Transition, count_further_problems, moved_date_change
-from supportable.serve.storage import joined
+from supportable.serve.storage import events, joined
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource
 from supportable.serve.storage.summaries import (

@@ -4,8 +4,8 @@ from collections.abc import Iterable
 from functools import cache
 from typing import NamedTuple
 
-from supportable.serve.notify import events
 from supportable.serve.notify.returned_risks import RiskHolder, make_risk_event
+from supportable.serve.storage import events
 from supportable.serve.storage.acceptances import AcceptedRisks
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.differences import AnswerDifference

@@ -8,11 +8,9 @@ import re
 from supportable.fleet.inventory.columns.secret_columns import PSEUDONYM
 from supportable.formatting.words import day_in_words, joined, shortened
 from supportable.serve import clock
-from supportable.serve.access import audit
 from supportable.serve.access.roles import Requester
-from supportable.serve.notify import events
 from supportable.serve.notify.returned_risks import list_returned_risks
-from supportable.serve.storage import acceptances, selection
+from supportable.serve.storage import acceptances, audit, events, selection
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.differences import SystemsById
 from supportable.serve.storage.selection import Selection

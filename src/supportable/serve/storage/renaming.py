@@ -19,9 +19,9 @@ from hashlib import sha256
 from typing import Any, NamedTuple
 from urllib.parse import unquote
 
-from supportable.serve.notify.events import Event
 from supportable.serve.storage.answers import system_id
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import Event
 from supportable.serve.storage.names import NAME_MAX
 from supportable.serve.storage.sources import AnswerSource
 

@@ -8,7 +8,7 @@ keys
   owner            The team or customer to whose systems a token is limited, if any.
   deployment       The id of the deployment that a `send` token reports to; empty until the first report creates it.
   new_deployment   The name with which that report creates it.
-audit_log          See `AuditEntry` in `access/audit.py`.
+audit_log          See `AuditEntry` in `audit.py`.
 case_systems       The deployment that each support case is about.
   owner            The deployment's owner. It stays when the deployment is deleted.
 node_reports       The last report of each node: the evidence that it collected and sent itself.

@@ -35,11 +35,11 @@ from supportable.evidence.read import Reading
 from supportable.files.archive import build_zip
 from supportable.names import issuer_called, issuer_name
 from supportable.serve import clock
-from supportable.serve.access import audit, visibility
-from supportable.serve.access.people import everybody
+from supportable.serve.access import visibility
 from supportable.serve.identifying import nodes
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
-from supportable.serve.storage import replies
+from supportable.serve.storage import audit, replies
+from supportable.serve.storage.people import everybody
 from supportable.serve.use_cases import components, deployments, entries, intake
 from supportable.serve.use_cases.questions import AS_OF
 from supportable.serve.web.calls import Call, download
@@ -98,7 +98,7 @@ def linked_deployments(call: Call) -> dict[str, str]:
 def list_assignees(call: Call) -> list[str]:
     """Return the possible owners of the requested case; on a team server, only people who may change it."""
     if call.console.settings.url:
-        able = (person.who(call.console.settings).acting("write") for person in everybody(call.database))
+        able = (person.who(call.console.settings.grants).acting("write") for person in everybody(call.database))
         return [who.person for who in able if visibility.sees_case(call.database, who, call.part("case"))]
     signed_in = [row[0] for row in call.database.rows("SELECT DISTINCT person FROM keys WHERE tenant = 'local'")]
     names = (*(str(row.summary.get("owner") or "") for row in list_visible(call)), *signed_in, call.who.person)

@@ -24,7 +24,7 @@ from supportable.evidence.read import Reading
 from supportable.formatting.status import plain_status
 from supportable.plan.stages.unread_words import list_unread_words
 from supportable.serve import clock
-from supportable.serve.access import audit, tokens, visibility
+from supportable.serve.access import tokens, visibility
 from supportable.serve.identifying.identity import propose_deployment_name
 from supportable.serve.refusals import Refusal, changed_meanwhile
 from supportable.serve.renewing.deployment_answers import endings_of
@@ -35,7 +35,7 @@ from supportable.serve.sources.entry_times import find_entry_times
 from supportable.serve.sources.program_edits import set_programs
 from supportable.serve.sources.readings import NAME_MAX, DeploymentStore, SavedDeployment
 from supportable.serve.standing import describe_overdue
-from supportable.serve.storage import joined, reports, sources
+from supportable.serve.storage import audit, joined, reports, sources
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.knowledge import PROGRAMS_MAX, StoredEvidence, has_facts, with_deployment_name
 from supportable.serve.storage.summaries import with_end_of_answer

@@ -8,11 +8,9 @@ its name.
 from datetime import timedelta
 
 from supportable.serve import clock
-from supportable.serve.access import audit
-from supportable.serve.notify import events
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources import matching
-from supportable.serve.storage import keys
+from supportable.serve.storage import audit, events, keys
 from supportable.serve.storage.names import NamedSystem, ReportingNode
 from supportable.serve.use_cases import node_reports
 from supportable.serve.use_cases.node_reports import BUNDLE, ReportReceipt

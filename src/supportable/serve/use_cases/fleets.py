@@ -23,11 +23,10 @@ from supportable.files.yaml_text import key_text
 from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES
 from supportable.formatting.words import joined as join_words
 from supportable.serve import clock
-from supportable.serve.access import audit
 from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.standing import describe_overdue
-from supportable.serve.storage import acceptances, held, joined
+from supportable.serve.storage import acceptances, audit, held, joined
 from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_profile, load_pseudonym_key
 from supportable.serve.storage.held import HeldExport, HoldReason
 from supportable.serve.storage.selection import Selection

@@ -17,7 +17,7 @@ from typing import NamedTuple
 
 from supportable.facts.item_names import host_key
 from supportable.serve import clock
-from supportable.serve.access import audit, tokens, visibility
+from supportable.serve.access import tokens, visibility
 from supportable.serve.identifying.identity import identity_of, node_names, propose_deployment_name
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources import combining, joining, live_sources, matching
@@ -27,7 +27,7 @@ from supportable.serve.sources.entry_times import find_entry_times
 from supportable.serve.sources.membership import Membership, Placement, decide_membership, mentions_cluster
 from supportable.serve.sources.older_reports import current_facts_of_report, without_outdated_programs
 from supportable.serve.sources.readings import NAME_MAX, SavedDeployment, SourceStep
-from supportable.serve.storage import joined, keys, refused_reports, reports
+from supportable.serve.storage import audit, joined, keys, refused_reports, reports
 from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.knowledge import ITEMS_MAX, StoredEvidence, evidence_from_json, has_facts
 from supportable.serve.storage.refused_reports import RefusedReport

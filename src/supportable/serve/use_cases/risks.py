@@ -10,12 +10,11 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.errors import ErrorDetail, Place
 from supportable.serve import clock
-from supportable.serve.access import audit, visibility
-from supportable.serve.notify import events
+from supportable.serve.access import visibility
 from supportable.serve.notify.returned_risks import list_returned_risks
 from supportable.serve.refusals import Refusal, not_found, with_problems
 from supportable.serve.sources.readings import system_id_of
-from supportable.serve.storage import acceptances, joined, selection
+from supportable.serve.storage import acceptances, audit, events, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.selection import AnsweredSystem
 from supportable.serve.storage.summaries import TERM_MAX, StoredProblem, summarise_problem, to_filter_term

@@ -7,8 +7,8 @@ from supportable.formatting.calendar import Calendar, CalendarEntry, Reminder, w
 from supportable.formatting.numbers import many, number
 from supportable.formatting.words import printable
 from supportable.serve import clock
-from supportable.serve.notify.reminders import REMINDER_DAYS
 from supportable.serve.storage import selection
+from supportable.serve.storage.reminders import REMINDER_DAYS
 from supportable.serve.storage.schema import TENANT
 from supportable.serve.storage.selection import Selection, Tally
 from supportable.serve.storage.summaries import END

@@ -17,7 +17,7 @@ from supportable.facts.fact import Fact, Source
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import item_key
 from supportable.facts.programs import Program
-from supportable.serve.access import audit, visibility
+from supportable.serve.access import visibility
 from supportable.serve.identifying.citations import Origin, is_live, origin_of, report_folder, row_source
 from supportable.serve.identifying.identity import node_names
 from supportable.serve.refusals import Refusal, not_found
@@ -25,7 +25,7 @@ from supportable.serve.sources import combining, joining, live_sources, matching
 from supportable.serve.sources.matching import JoinOffer
 from supportable.serve.sources.program_changes import identify_program
 from supportable.serve.sources.readings import SavedDeployment, SourceStep, system_id_of
-from supportable.serve.storage import joined, names, reports
+from supportable.serve.storage import audit, joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.names import NamedSystem
 from supportable.serve.storage.selection import AnsweredSystem

@@ -14,7 +14,6 @@ from supportable.answer.groups import Group
 from supportable.answer.status import OPEN
 from supportable.errors import ErrorDetail
 from supportable.serve import clock
-from supportable.serve.access import audit
 from supportable.serve.access.visibility import narrowed_owners, sees_deployment
 from supportable.serve.console import WAIT_S
 from supportable.serve.identifying.citations import row_source
@@ -23,7 +22,7 @@ from supportable.serve.renewing.renewal import PendingCheck
 from supportable.serve.sources import joining, live_sources
 from supportable.serve.sources.readings import SourceStep, system_id_of
 from supportable.serve.standing import current_cutoffs
-from supportable.serve.storage import held, joined, names, selection
+from supportable.serve.storage import audit, held, joined, names, selection
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.storage.orders import count_columns

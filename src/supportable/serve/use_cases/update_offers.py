@@ -13,8 +13,7 @@ from tempfile import TemporaryDirectory
 
 from supportable.formatting.numbers import many, number
 from supportable.serve import clock
-from supportable.serve.access import audit
-from supportable.serve.storage import held
+from supportable.serve.storage import audit, held
 from supportable.serve.storage.held import HeldExport, HoldReason
 from supportable.serve.use_cases import fleets
 from supportable.serve.use_cases.fleets import Fleet

@@ -5,9 +5,9 @@ A token's secret is shown once, on the page that answers the form, because only 
 
 from starlette.responses import Response
 
-from supportable.serve.access import audit, owner_names, people, tokens
+from supportable.serve.access import owner_names, signing_in, tokens
 from supportable.serve.config import Proxy
-from supportable.serve.storage import keys, replies
+from supportable.serve.storage import audit, keys, replies
 from supportable.serve.use_cases import deployments
 from supportable.serve.views.frame import NOTICE_RECEIPT, go_to, go_to_with_notice, notices_for, show
 from supportable.serve.web.calls import Call, Route
@@ -34,7 +34,7 @@ def _account_page(call: Call, secret: str = "", warning: str = "") -> Response:
     fields.append(_OWNER._replace(choices={owner: owner for owner in call.who.owners or ()}))
     existing = tokens.list_revocable(call.database, call.who)
     created = keys.find_key(call.database, secret, kind=keys.TOKEN) if secret else None
-    roles = people.describe_roles(call.who) if settings.url else ""
+    roles = signing_in.describe_roles(call.who) if settings.url else ""
     return show(
         call,
         "access",

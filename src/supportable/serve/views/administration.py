@@ -6,11 +6,10 @@ The two long lists fetch one row more than a page shows, to know whether a furth
 from starlette.responses import Response
 
 from supportable.formatting.words import counted
-from supportable.serve.access import audit, people, tokens
+from supportable.serve.access import signing_in, tokens
 from supportable.serve.api.audit import FILTER
-from supportable.serve.notify import outbox
 from supportable.serve.refusals import not_found
-from supportable.serve.storage import keys
+from supportable.serve.storage import audit, keys, outbox, people
 from supportable.serve.use_cases import cases, deployments
 from supportable.serve.views.frame import NOTICE_RECEIPT, ROWS_PER_PAGE, go_to, go_to_with_notice, notices_for, show
 from supportable.serve.web.calls import Call, Route, address
@@ -18,7 +17,7 @@ from supportable.serve.web.inputs import Input, label_choices
 
 
 def _people_page(call: Call) -> Response:
-    listed = [(person, people.describe_roles(person.who(call.console.settings))) for person in people.everybody(call.database)]
+    listed = [(person, signing_in.describe_roles(person.who(call.console.settings.grants))) for person in people.everybody(call.database)]
     return show(call, "people", people=listed, notices=notices_for(call))
 
 

@@ -14,11 +14,11 @@ from typing import NamedTuple
 from starlette.requests import Request
 from starlette.responses import HTMLResponse, RedirectResponse, Response
 
-from supportable.serve.access import audit, claims, people
+from supportable.serve.access import claims, signing_in
 from supportable.serve.access.roles import Requester
 from supportable.serve.config import OpenId, Settings
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.storage import keys
+from supportable.serve.storage import audit, keys, people
 from supportable.serve.views.frame import go_to, render
 from supportable.serve.web.calls import Call, Route, address
 from supportable.serve.web.encoded_texts import decode_texts, encode_texts
@@ -137,13 +137,13 @@ def _callback(call: Call) -> Response:
     provider = call.console.provider
     arrived = provider.finish(call["code"], nonce=pending.nonce, verifier=pending.verifier)
     who = _admit(call, arrived, settings.sign_in.groups_claims)
-    call.audit(audit.SIGN_IN, people.describe_sign_in(who))
+    call.audit(audit.SIGN_IN, signing_in.describe_sign_in(who))
 
     # Under our own address, even `next=//other.example` stays on this site.
     reply = RedirectResponse(f"{settings.url}/{pending.target.lstrip('/')}", 303)
     set_cookie(reply, settings, attempt_cookie)  # Without a value, this deletes it.
-    session = keys.make_session(call.database, who, people.SESSION_LASTS)
-    set_cookie(reply, settings, cookie_name(call.request, settings), session, people.SESSION_LASTS)
+    session = keys.make_session(call.database, who, signing_in.SESSION_LASTS)
+    set_cookie(reply, settings, cookie_name(call.request, settings), session, signing_in.SESSION_LASTS)
     return reply
 
 
@@ -172,22 +172,22 @@ def _admit(call: Call, arrived: claims.SignInClaims, groups_claims: Sequence[str
     person = claims.person_of(arrived.claims, groups_claims)
     stored = people.by_account(call.database, person.account)
     # Set before the first refusal, so that the log says who was refused.
-    call.request.state.who = (stored or person).who(settings)
+    call.request.state.who = (stored or person).who(settings.grants)
     claims.require_groups(arrived.claims, groups_claims)
 
     if stored and not arrived.is_complete:
         # The provider's UserInfo failed: the mail address is unknown, not gone.
         person = person._replace(email=stored.email)
-    if person.who(settings).grants or stored:
+    if person.who(settings.grants).grants or stored:
         # Also for somebody who has lost every role, so that their tokens stop working.
         person = people.record(call.database, person)
-    who = person.who(settings)
+    who = person.who(settings.grants)
     call.request.state.who = who
     if not who.grants:
         call.database.commit()  # The loss of the roles must outlast the refusal.
-        groups = people.describe_groups(person, settings)
+        groups = signing_in.describe_groups(person, settings)
         sent = claims.describe_claims(arrived.claims, groups_claims)
-        raise people.no_role(f"{groups}; {sent}")
+        raise signing_in.no_role(f"{groups}; {sent}")
     return who
 
 

@@ -11,11 +11,14 @@ A `Refusal` is an error with an HTTP status. A *denial* is a refusal because of 
 
 import json
 import logging
+import time
+from collections import Counter
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import ExitStack
 from dataclasses import replace
 from functools import partial
 from hashlib import sha256
+from threading import Lock
 from typing import Any
 from weakref import WeakValueDictionary
 
@@ -28,12 +31,11 @@ from starlette.types import Receive, Scope, Send
 
 from supportable.errors import SupportableError
 from supportable.formatting.words import printable
-from supportable.serve.access import audit
 from supportable.serve.access.roles import Requester
 from supportable.serve.access.visibility import HiddenFromSender
 from supportable.serve.console import Console
 from supportable.serve.refusals import Refusal, not_found, refusal_of
-from supportable.serve.storage import replies
+from supportable.serve.storage import audit, replies
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.fleet_secrets import follow_moved_ids
 from supportable.serve.web import guard, origins
@@ -45,6 +47,7 @@ KEY_MAX = 200
 """The longest `Idempotency-Key`."""
 DIAGNOSIS_MAX = 10_000
 """The longest explanation of a refused sign-in that is logged: enough for the ids of 200 groups."""
+REFUSALS_A_MINUTE = 60
 _log = logging.getLogger("supportable.serve")
 
 
@@ -56,7 +59,7 @@ class Dispatcher:
         self._refuse = refuse
         self._routes = [(compile_path(route.path)[0], route) for route in routes]
         self._locks_by_key: WeakValueDictionary[str, anyio.Lock] = WeakValueDictionary()
-        self._refusal_limit = audit.RefusalLimit()
+        self._refusal_limit = _RefusalLimit()
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         request = Request({**scope, "app": self, "state": {"who": guard.NOBODY}}, receive)
@@ -223,3 +226,18 @@ def _idempotency_key(request: Request, sent: Mapping[str, Any], *, who: Requeste
     # A key cannot imitate it, because no header can contain the line break.
     prefix = f"{json.dumps([who.account, who.owners])}\n" if who.account or who.owners is not None else ""
     return replies.IdempotencyKey(prefix + (key or request_digest), request_digest)
+
+
+class _RefusalLimit:
+    """Limits the refusals that are recorded, so that nobody can fill the database. All unidentified senders share one allowance."""
+
+    def __init__(self) -> None:
+        self._lock, self._minute, self._counts = Lock(), 0, Counter[str]()
+
+    def count_refusal(self, who: Requester) -> int:
+        """Count a refusal, and return how many more will be recorded in this minute; a negative number if this one is not."""
+        with self._lock:
+            if (minute := int(time.monotonic() // 60)) != self._minute:
+                self._minute, self._counts = minute, Counter()
+            self._counts[who.person] += 1
+            return REFUSALS_A_MINUTE - self._counts[who.person]

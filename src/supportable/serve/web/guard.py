@@ -14,11 +14,11 @@ from collections.abc import Mapping
 from starlette.requests import Request
 
 from supportable.serve import clock
-from supportable.serve.access import audit, people, proxy, tokens, visibility
+from supportable.serve.access import proxy, signing_in, tokens, visibility
 from supportable.serve.access.roles import ADMINISTRATOR, ROLES, UNLIMITED, Requester
 from supportable.serve.config import Proxy, Settings
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.storage import keys
+from supportable.serve.storage import audit, keys, people
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.schema import TENANT
 from supportable.serve.web.calls import Route, decode_segment
@@ -64,20 +64,20 @@ def _named_by_proxy(database: Database, settings: Settings, trusted: Proxy, requ
     """Return the person in the proxy's headers. Record a sign-in if they are new, have changed, or were last seen a session ago."""
     proxy_person = proxy.person_in(request.headers, trusted)
     person = people.by_account(database, proxy_person.account)
-    if person is None and not proxy_person.who(settings).grants:
+    if person is None and not proxy_person.who(settings.grants).grants:
         person = proxy_person  # A stranger without a role is not stored, and is refused below.
     elif (
         person is None
         or (person.email, person.groups) != (proxy_person.email, proxy_person.groups)
-        or person.seen_at < clock.now(-people.SESSION_LASTS)
+        or person.seen_at < clock.now(-signing_in.SESSION_LASTS)
     ):
         person = people.record(database, proxy_person)
-        detail = people.describe_sign_in(person.who(settings))
-        audit.record(database, person.who(settings), audit.SIGN_IN, detail, action="proxy", client=client_of(request, settings))
+        detail = signing_in.describe_sign_in(person.who(settings.grants))
+        audit.record(database, person.who(settings.grants), audit.SIGN_IN, detail, action="proxy", client=client_of(request, settings))
         database.commit()
-    who = request.state.who = person.who(settings)
+    who = request.state.who = person.who(settings.grants)
     if not who.grants:
-        raise people.no_role(f"header {trusted.groups_header}: {people.describe_groups(person, settings)}")
+        raise signing_in.no_role(f"header {trusted.groups_header}: {signing_in.describe_groups(person, settings)}")
     return who
 
 
@@ -89,7 +89,7 @@ def authorise(database: Database, who: Requester, route: Route, parts: Mapping[s
     if parts.get("tenant", TENANT) != TENANT:
         raise not_found("address")
     if not who.grants:
-        raise people.no_role()
+        raise signing_in.no_role()
     if not who.key_allows(route.right):
         hint = f"`supportable serve token NAME --may {route.right}` creates one"
         raise Refusal(403, f"this needs a token that may `{route.right}`", hint)

@@ -5,10 +5,8 @@ holds no secret, no query string of a URL, and no free text of a support case, w
 """
 
 import time
-from collections import Counter
 from datetime import timedelta
 from secrets import token_hex
-from threading import Lock
 from typing import NamedTuple
 
 from supportable.serve import clock
@@ -18,7 +16,6 @@ from supportable.serve.storage.selection import Where
 
 SIGN_IN, REFUSAL, TOKEN, CHANGE, DELETION, EXPORT = KINDS = ("sign-in", "refusal", "token", "change", "deletion", "export")
 RETAINED = timedelta(days=731)
-REFUSALS_A_MINUTE = 60
 _TEXT_MAX = 500
 
 
@@ -56,22 +53,6 @@ def list_entries(database: Database, *, kind: str = "", person: str = "", after:
     if person:
         # SQLite's `lower` knows only ASCII.
         names = database.rows("SELECT DISTINCT person FROM audit_log WHERE tenant = 'local'")
-        where.among("e.person", [name for (name,) in names if name.casefold() == person.casefold()])
-    columns = "id, at, person, token, client, kind, action, detail"
-    query = f"SELECT {columns} FROM audit_log e WHERE {where} ORDER BY e.id LIMIT ?"  # noqa: S608 - values are bound
-    return [AuditEntry._make(row) for row in database.rows(query, *where.values, limit)]
-
-
-class RefusalLimit:
-    """Limits the refusals that are recorded, so that nobody can fill the database. All unidentified senders share one allowance."""
-
-    def __init__(self) -> None:
-        self._lock, self._minute, self._counts = Lock(), 0, Counter[str]()
-
-    def count_refusal(self, who: Requester) -> int:
-        """Count a refusal, and return how many more will be recorded in this minute; a negative number if this one is not."""
-        with self._lock:
-            if (minute := int(time.monotonic() // 60)) != self._minute:
-                self._minute, self._counts = minute, Counter()
-            self._counts[who.person] += 1
-            return REFUSALS_A_MINUTE - self._counts[who.person]
+        where.among("e.person", [row["person"] for row in names if row["person"].casefold() == person.casefold()])
+    query = f"SELECT * FROM audit_log e WHERE {where} ORDER BY e.id LIMIT ?"  # noqa: S608 - values are bound
+    return database.records(AuditEntry, query, *where.values, limit)

@@ -9,15 +9,15 @@ from datetime import date
 from supportable.answer.endings import name_deadline
 from supportable.formatting.words import counted, day_in_words
 from supportable.serve import clock
-from supportable.serve.notify import events
-from supportable.serve.notify.events import SUPPORT_ENDING, Event
+from supportable.serve.storage import events
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.events import SUPPORT_ENDING, Event
 from supportable.serve.storage.summaries import END
 
 REMINDER_DAYS = (180, 90, 30)
 _LAST_DATE = "last pass"
 _COMING_ENDS = """
-    SELECT a.source, s.id, s.name, s.owner, t.day, coalesce(o.deployment, ''), t.term, r.days, r.owner
+    SELECT a.source, s.id, s.name, s.owner, t.day, coalesce(o.deployment, '') AS deployment, t.term, r.days, r.owner AS last_owner
     FROM answers a CROSS JOIN answer_terms t CROSS JOIN systems s
     LEFT JOIN sources o ON o.tenant = a.tenant AND o.id = a.source
     LEFT JOIN outbox_reminders r ON r.tenant = a.tenant AND r.source = a.source AND r.system = s.id AND r.day = t.day
@@ -32,31 +32,33 @@ def record_reminders(database: Database, today: str, stage: str, source: str = "
     values = (END, today, clock.add_days(today, max(REMINDER_DAYS)))
     rows = database.rows(f"{_COMING_ENDS} AND a.source = ?", *values, source) if source else database.rows(_COMING_ENDS, *values)
     reminders: dict[tuple[str, str, str], tuple[int, Event]] = {}
-    for source_id, system, name, owner, day, deployment, text, last_days, last_owner in rows:
+    for row in rows:
+        day, text = row["day"], row["term"]
+        key = (row["source"], row["id"], day)
         days_left = (date.fromisoformat(day) - date.fromisoformat(today)).days
         days = min(limit for limit in REMINDER_DAYS if days_left <= limit)
-        had_this_reminder = last_days is not None and last_days <= days
-        if had_this_reminder and last_owner == owner:
+        had_this_reminder = row["days"] is not None and row["days"] <= days
+        if had_this_reminder and row["last_owner"] == row["owner"]:
             continue
         when = f"in {counted(days_left, 'day')}" if days_left else "today"
         lines = [f"{text[:1].upper()}{text[1:]}."]
-        if (source_id, system, day) in reminders:
+        if key in reminders:
             # Several ends on one day make one reminder, with a line for each.
-            _, earlier_event = reminders[source_id, system, day]
+            _, earlier_event = reminders[key]
             lines += earlier_event.lines
         event = Event(
             kind=SUPPORT_ENDING,
-            name=name,
-            owner=owner,
+            name=row["name"],
+            owner=row["owner"],
             summary=f"{name_deadline(text)} {when}, on {day_in_words(day)}",
             lines=tuple(sorted(lines)),
-            path=events.system_path(system, deployment),
+            path=events.system_path(row["id"], row["deployment"]),
             details={"date": day, "days_left": days_left, "reminder": days},
-            system=system,
+            system=row["id"],
             rank=days_left,
-            already_notified=last_owner if had_this_reminder else "",
+            already_notified=row["last_owner"] if had_this_reminder else "",
         )
-        reminders[source_id, system, day] = (days, event)
+        reminders[key] = (days, event)
     if reminders:
         database.write_each(
             """INSERT INTO outbox_reminders VALUES ('local', ?, ?, ?, ?, ?)

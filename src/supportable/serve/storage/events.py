@@ -1,7 +1,7 @@
 """Stores the events that people are notified of, such as "node db1 stopped reporting", until they have become messages.
 
 An event goes through stages. Those of a daily pass are `HELD` until it ends, so that the whole pass makes one message. When an event is
-`READY`, `routing.py` writes its messages, and then deletes it or keeps it `FOR_DIGEST` until the weekly digest.
+`READY`, `notify/routing.py` writes its messages, and then deletes it or keeps it `FOR_DIGEST` until the weekly digest.
 
 A *mark* is a small note that keeps an event from being found twice. It has a kind, a subject and a value: for example, how far the log
 of each support case has been read.
@@ -15,7 +15,7 @@ from typing import NamedTuple
 from urllib.parse import quote
 
 from supportable.serve import clock
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 from supportable.serve.storage.summaries import StoredProblem
 
 ANSWER_CHANGED, SUPPORT_ENDING, NODE_SILENT = "answer.changed", "support.ending", "node.silent"
@@ -100,17 +100,17 @@ def record(database: Database, events: Iterable[Event], stage: str = READY) -> N
 def oldest(database: Database, stage: str) -> str:
     """Return the time of the oldest event at a stage, or an empty string."""
     row = database.row("SELECT at FROM outbox_events WHERE tenant = 'local' AND stage = ? ORDER BY at LIMIT 1", stage)
-    return str(row[0]) if row else ""
+    return str(row["at"]) if row else ""
 
 
 def at_stage(database: Database, stage: str) -> list[StoredEvent]:
     """Return the events at a stage, oldest first."""
     query = """
-        SELECT e.at, e.event, coalesce(s.owner, c.owner) FROM outbox_events e
+        SELECT e.at, e.event, coalesce(s.owner, c.owner) AS current_owner FROM outbox_events e
         LEFT JOIN systems s ON s.tenant = e.tenant AND s.id = e.system
         LEFT JOIN case_systems c ON c.tenant = e.tenant AND c.case_id = e.case_id
         WHERE e.tenant = 'local' AND e.stage = ? ORDER BY e.id"""
-    return [StoredEvent(at, _event_from_json(text), owner) for at, text, owner in database.rows(query, stage)]
+    return [from_row(StoredEvent, row, event=_event_from_json(row["event"])) for row in database.rows(query, stage)]
 
 
 def _event_from_json(text: str) -> Event:
@@ -128,7 +128,8 @@ def advance(database: Database, stage: str, to: str | None) -> None:
 
 def load_marks(database: Database, kind: str) -> dict[str, str]:
     """Return the marks of a kind by their subjects."""
-    return {row[0]: row[1] for row in database.rows("SELECT subject, value FROM outbox_marks WHERE tenant = 'local' AND kind = ?", kind)}
+    rows = database.rows("SELECT subject, value FROM outbox_marks WHERE tenant = 'local' AND kind = ?", kind)
+    return {row["subject"]: row["value"] for row in rows}
 
 
 def set_marks(database: Database, kind: str, wanted: Mapping[str, str]) -> None:
