@@ -95,7 +95,8 @@ def find_unread_list(evidence: Evidence, reader: Reader | None, records: list[Re
     """Return a record if an output is a list of software that its reader, which gave `records`, did not read as one."""
     if reader is not None:
         is_understood = bool(records) and reader.name not in _LINE_PICKERS
-        if is_understood or reader.name in (*PACKAGE_READERS, *WHOLE_FILE_READERS):
+        # Ansible's facts may be only packages, so their reader decides by itself.
+        if is_understood or reader.name in (*PACKAGE_READERS, *WHOLE_FILE_READERS, "ansible-facts"):
             return []
     # Imported lazily for fast startup: most output is understood.
     from supportable.evidence.readers.unread_lists import doubt_unread_list

@@ -35,7 +35,7 @@ from supportable.evidence.readers.parsing.json_files import (
 )
 from supportable.evidence.readers.parsing.texts import SourcedText, observe_by_table
 from supportable.evidence.readers.reader import Evidence, Reader, ReaderOutput
-from supportable.evidence.readers.unread_lists import describe_unread_list
+from supportable.evidence.readers.unread_lists import describe_unread_list, doubt_unread_list
 from supportable.facts.fact import ABSENT, THIS_MACHINE, Observation, Source, UnclearInput
 from supportable.files.yaml_nodes import YamlMapping, YamlNode, YamlScalar
 
@@ -72,11 +72,14 @@ def read(evidence: Evidence) -> Iterator[ReaderOutput]:
             yield describe_unread_list(Source(document.name, 1))
         raise
     facts = node_at(tree, "ansible_facts") or tree
-    yield from _host_facts(facts)
+    host_facts = list(_host_facts(facts))
+    yield from host_facts
     # The second key is what the module `debug` prints.
     packages = node_at(facts, "packages") or node_at(facts, "ansible_facts.packages")
     if isinstance(packages, YamlMapping):
         yield from read_packages(_list_packages(packages), document.name)
+    elif not host_facts:
+        yield from doubt_unread_list(document)
 
 
 def _list_packages(packages: YamlMapping) -> Iterator[Package]:
