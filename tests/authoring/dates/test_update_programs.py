@@ -136,9 +136,9 @@ def test_answers_use_them_and_say_so_until_they_are_undone(process, tmp_path):
     assert answer()["until"] is None
 
 
-def test_a_generated_product_is_renewed_and_stays_so_after_another_update(install, tmp_path):
+def test_a_generated_product_is_renewed_and_a_malformed_one_stops_nothing(install, tmp_path):
     install({"drupal": [release("41.0", "2061-03-31")]})
-    install(NEW_TOMCAT)
+    install(NEW_TOMCAT | {"wordpress": [release("41.0", "soon")]})
 
     renewed = read_renewed_programs(find_program_dates(read_replacements(tmp_path / "dates.json")), is_generated=True)
     assert list(renewed) == ["drupal"] and renewed["drupal"].cycles[0] == Cycle("41.0", "2061-03-31")

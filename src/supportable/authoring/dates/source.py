@@ -10,6 +10,7 @@ A source may instead be a list of build numbers of SQL Server or Exchange (`buil
 import json
 import re
 from collections.abc import Mapping
+from contextlib import AbstractContextManager, nullcontext, suppress
 from datetime import UTC, datetime
 from http.client import HTTPException
 from pathlib import Path
@@ -137,8 +138,9 @@ def _from_reply(data: bytes) -> SourceData:
         if product := DATED_PRODUCTS.get(name):
             products[product.name] = _parse_cycles(product, [_as_in_file(release) for release in _list_releases(product.title, entry)])
         elif program := known_programs.get(name):
-            releases = [_as_in_file(release) for release in _list_releases(program.title, entry)]
-            programs[program.id] = _parse_program(program, releases, as_of)
+            with _skip_if_generated(program):
+                releases = [_as_in_file(release) for release in _list_releases(program.title, entry)]
+                programs[program.id] = _parse_program(program, releases, as_of)
     return SourceData(products, as_of, f"API response of {as_of[:10]}", programs=programs)
 
 
@@ -175,9 +177,15 @@ def _from_clone(clone: Checkout) -> SourceData:
         if releases := _read_releases(clone, commit, product.file or product.name, product.title):
             products[product.name] = _parse_cycles(product, releases)
     for program in whole_table().map_addresses().values():
-        if releases := _read_releases(clone, commit, program.id, program.title):
-            programs[program.id] = _parse_program(program, releases, as_of)
+        with _skip_if_generated(program):
+            if releases := _read_releases(clone, commit, program.id, program.title):
+                programs[program.id] = _parse_program(program, releases, as_of)
     return SourceData(products, as_of, f"commit {commit[:12]} of {as_of[:10]}", programs=programs)
+
+
+def _skip_if_generated(program: records.ProgramProduct) -> AbstractContextManager[None]:
+    """One malformed product among hundreds must not stop the update. It keeps its dates, and is reported as not in the source."""
+    return suppress(_UnusableError) if program.is_generated else nullcontext()
 
 
 def _read_releases(clone: Checkout, commit: str, name: str, title: str) -> list[dict[str, Any]]:
