@@ -16,8 +16,8 @@ from typing import NamedTuple
 
 from supportable.evidence.readers.reader import INSTALLED, NO_RULES, RUNS, SECONDARY, ConditionalObservation
 from supportable.evidence.records import EvidenceRecords
-from supportable.facts.fact import Observation, Source
-from supportable.facts.field_names import CLUSTER_SOFTWARE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.fact import ABSENT, Observation, Source
+from supportable.facts.field_names import CLUSTER_SOFTWARE, DISTRIBUTION_PACKAGE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 
 _Application = frozenset[object]
 """One application, as the products that it may be. The resource agent `ocf:heartbeat:mysql` shows one that is MySQL or MariaDB."""
@@ -25,6 +25,7 @@ _NO_APPLICATION: _Application = frozenset()
 """What a complete list of resources shows by itself. It is a `SECONDARY` sign, so it outranks packages and gives way to a resource."""
 _WITHOUT_RULES: _Application = frozenset({NO_RULES})
 """What such a list shows instead if it has only applications without support rules of their own, such as `ocf:heartbeat:vsftpd`."""
+_FIELDS_OF_CLUSTERS = (CLUSTER_SOFTWARE, TOPOLOGY, "nodes.cluster_software_installed", "nodes.cluster_stack_version")
 
 
 _Replacement = tuple[ConditionalObservation, list[Observation]]
@@ -37,7 +38,9 @@ def with_fitting_hints(records: EvidenceRecords) -> EvidenceRecords:
     signs = records.about(WORKLOAD_PRODUCT, ConditionalObservation)
     observed_products = frozenset(records.values_of(WORKLOAD_PRODUCT))
     # If only packages show an application, none of several releases on one machine is it. Each is an installed program.
-    is_undecided = all(sign.rank == INSTALLED for sign in signs) and _has_releases_side_by_side(records)
+    # So is what a distribution ships, on a machine that shows no cluster.
+    is_only_installed = all(sign.rank == INSTALLED for sign in signs)
+    is_undecided = is_only_installed and (_has_releases_side_by_side(records) or _are_shipped_to_lone_machine(signs, records))
     applications = _choose_applications([] if is_undecided else signs, observed_products)
     possible_products = observed_products.union(*applications)
 
@@ -82,6 +85,14 @@ def _has_releases_side_by_side(records: EvidenceRecords) -> bool:
     hints = records.about(WORKLOAD_RELEASE, ConditionalObservation)
     releases = {(hint.source.file, hint.seen_on, hint.applications, hint.value) for hint in hints if hint.rank == INSTALLED}
     return len(releases) > len({release[:-1] for release in releases})
+
+
+def _are_shipped_to_lone_machine(signs: Sequence[ConditionalObservation], records: EvidenceRecords) -> bool:
+    origins = records.about(DISTRIBUTION_PACKAGE, ConditionalObservation)
+    shipped = {product for hint in origins if hint.value is True for product in hint.applications}
+    findings = [*records.of(Observation), *records.of(ConditionalObservation)]
+    shows_cluster = any(entry.field in _FIELDS_OF_CLUSTERS and entry.value not in (ABSENT, False) for entry in findings)
+    return not shows_cluster and all(shipped.intersection(sign.applications) for sign in signs)
 
 
 def _list_applications(signs: Sequence[ConditionalObservation], rank: int) -> set[_Application]:
