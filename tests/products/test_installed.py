@@ -7,6 +7,7 @@ import pytest
 import yaml
 
 from supportable import Advisor, read_files
+from supportable.evidence.exported_values import write_program
 from supportable.facts.fact import Source
 from supportable.facts.programs import Presence, Program
 from supportable.products.catalogue import find_listed_program
@@ -134,6 +135,7 @@ def check_both_ways(machines, command, folder):
     return [(check_machine(*machine), groups[f"host{number}"]) for number, machine in enumerate(machines)]
 
 
+@pytest.mark.system("reads inventories")
 def test_a_distribution_keeps_its_group_with_all_its_own_server_packages(command, tmp_path):
     machines = []
     for system, (packager, text) in OWN_PACKAGES.items():
@@ -147,10 +149,25 @@ def test_a_distribution_keeps_its_group_with_all_its_own_server_packages(command
     assert all(ENDED not in pair for pair in bare.values())
 
 
+@pytest.mark.system("reads inventories")
 def test_whose_package_it_is_follows_from_packager_mark_or_table(command, tmp_path):
     groups = check_both_ways([(system, [package]) for system, *package, _ in SINGLE_PACKAGES], command, tmp_path)
 
     assert [(case, pair) for case, pair in zip(SINGLE_PACKAGES, groups, strict=True) if set(pair) != {case[-1]}] == []
+
+
+@pytest.mark.system("reads inventories")
+def test_whose_package_it_is_outlasts_storing_and_the_publisher_does_not(command, tmp_path):
+    package = ("rabbitmq-server", "3.12.14-1", "RabbitMQ Team <info@rabbitmq.com>")
+    check_both_ways([("Ubuntu 24.04", [package])], command, tmp_path)
+    command("fleet", "normalise", "list.csv", "-o", "fleet.parquet", cwd=tmp_path)
+    run = command("fleet", "explain", "fleet.parquet", "host0", "--as-of", DAY, "--format", "json", cwd=tmp_path)
+    program = read_installed(Program(package[0], Source("a.csv"), Presence.INSTALLED, package[1]), package[2]).program
+    written = json.dumps({"deployment": "a", "os": "Ubuntu 24.04", "programs": [write_program(program)]})
+
+    assert json.loads(run.stdout)["answer"]["group"] == ENDED
+    assert "RabbitMQ Team" not in run.stdout + written
+    assert ADVISOR.check(read_files({"a.yaml": written}), as_of=DAY).answer.group.value == ENDED
 
 
 @pytest.mark.parametrize(("publisher", "origin"), [("Fedora Project", Origin.VENDOR), (SUSE, Origin.DISTRIBUTION)])

@@ -82,7 +82,8 @@ class Release(NamedTuple):
     @property
     def is_system_tool(self) -> bool:
         """Whether a distribution has installed it for its own use."""
-        return self.entry is not None and self.entry.product.is_system_tool and self.origin is Origin.DISTRIBUTION
+        is_distributions = self.origin in (Origin.DISTRIBUTION, Origin.UNMARKED)
+        return self.entry is not None and self.entry.product.is_system_tool and is_distributions
 
     def with_origin(self, origin: Origin) -> Release:
         """Return it as somebody's package."""
@@ -172,20 +173,6 @@ def is_appliance(name: str) -> bool:
     """Return whether a name is that of an appliance's release."""
     release = find_listed_release(name) or make_listed_release(_match_generated(name))
     return release is not None and Kind.APPLIANCE in release.product.kinds
-
-
-def is_client_package(program: Program) -> bool:
-    """Return whether a package is named like a database, but only has its client.
-
-    >>> from supportable.facts.fact import Source
-    >>> [is_client_package(Program(name, Source("a.csv"), version="13.16-1.el9")) for name in ("postgresql", "postgresql-server")]
-    [True, False]
-    """
-    # Imported lazily for fast startup: most input has no list of packages.
-    from supportable.program_dates.packages import find_package
-
-    is_package = program.name.islower() and find_package(program.name, program.version) is not None
-    return is_package and find_listed_product(program.name) is not None and find_listed_program(program) is None
 
 
 def find_hidden_release(release_id: object) -> str | None:
