@@ -15,7 +15,8 @@ def ask(words):
 @pytest.mark.parametrize(
     ("words", "headline"),
     [
-        ("Is Tomcat 8.5 supported?", "Apache Tomcat 8.5 ended on 31 March 2024; a Linux distribution may"),
+        ("Is Tomcat 8.5 supported?", "Apache Tomcat 8.5 ended on 31 March 2024"),
+        ("Is PHP 7.4 supported?", "PHP 7.4 ended on 28 November 2022; a Linux distribution may"),
         ("When does Node.js 22 end?", "Node.js 22 is in support until 30 April 2027"),
         ("Is FortiOS 7.4 still supported?", "FortiOS 7.4 is in support until 11 November 2028"),
         ("Is Java 8 supported?", "if it is Oracle's"),
