@@ -24,7 +24,7 @@ from supportable.fleet.inventory.report import InventoryTally
 from supportable.fleet.inventory.rows.mentioned_releases import search_cell
 from supportable.names import name_of
 from supportable.names.index import ways_to_write
-from supportable.products.matching.pack_releases import locate_releases, write_release_filter
+from supportable.products.matching.pack_releases import locate_releases, write_pack_filters
 
 DAY = "2027-01-04"
 MAPPING = "mapping: a\nrows: node\nkey: Host\ncolumns:\n  Host: nodes.name\n  OS: {names: operating-systems}\n"
@@ -443,14 +443,14 @@ def test_a_large_archive_inside_an_archive_is_named(tmp_path, name, is_named):
 
 
 def test_the_filter_lets_each_name_of_a_release_pass_and_no_text_breaks_the_search():
-    passing = re.compile(write_release_filter())
+    filters = write_pack_filters()
     names = [
         name
         for field in (OS_RELEASE, WORKLOAD_RELEASE)
         for value in FIELDS[field].values
         for name in (name_of(field, value), *ways_to_write(field, value))
     ]
-    assert [name for name in names if any(locate_releases(name)) and not passing.search(name)] == []
+    assert [name for name in names if any(locate_releases(name)) and not any(re.search(test, name) for test in filters)] == []
 
     choose = random.Random(0).choices
     parts = [*names[::9], *" ,;|+&/()[]{}\"':=-_.\n\0é²", "was ", " client", "ESXi ", "9" * 30, '{"version": ', "[1]"]

@@ -118,7 +118,7 @@ def may_be_numbered(words: str) -> bool:
 
 def write_release_filters() -> tuple[str, ...]:
     """Return regular expressions, for Python and RE2, of which one matches each text with a release. Joined, they would slow RE2 down."""
-    return pack_releases.write_release_filter(), listed_releases.write_name_filter()
+    return *pack_releases.write_pack_filters(), listed_releases.write_name_filter()
 
 
 def _restore_places(mentions: list[Mention], text: str) -> Iterator[Mention]:

@@ -296,10 +296,11 @@ def _list_first_numbers(releases: Iterable[str]) -> set[str]:
 
 
 @per_catalogue
-def write_release_filter() -> str:
-    """Return a regular expression, for Python and RE2, that matches each text in which `locate_releases` finds a name.
+def write_pack_filters() -> tuple[str, ...]:
+    """Return regular expressions, for Python and RE2, of which one matches each text in which `locate_releases` finds a name.
 
-    It looks for the last letters of a product before a number. That sorts out nearly all addresses and ids, and compiles quickly.
+    They look for the last letters of a product before a number. That sorts out nearly all addresses and ids, and compiles quickly.
+    Joined, they outgrow the memory of RE2's fast matcher, and take about twenty times as long.
     """
     names = _list_names()
     numbered = "|".join(sorted({_match_ending(name, 3) for name in names.numbered if len(name) > 1}))
@@ -308,9 +309,9 @@ def write_release_filter() -> str:
     words = "|".join(sorted(names.between | _list_edition_words()))
     between = rf"(?:[^a-z0-9]|\(r\)|\(tm\))*(?:(?:{words})[^a-z0-9]*)*"
     return (
-        rf"(?i)(?:{numbered}){between}{_NUMBER}"  # `SQL Express 2012`
-        rf"|{complete}"  # `Debian stretch`
-        r"|(?:^|[^a-z0-9])[a-z][ _-]?(?:2k|20[0-3]\d(?:\D|$))"  # `W2K12`, `W2012`
+        rf"(?i)(?:{numbered}){between}{_NUMBER}",  # `SQL Express 2012`
+        rf"(?i){complete}",  # `Debian stretch`
+        r"(?i)(?:^|[^a-z0-9])[a-z][ _-]?(?:2k|20[0-3]\d(?:\D|$))",  # `W2K12`, `W2012`
     )
 
 
