@@ -142,3 +142,10 @@ def test_a_generated_product_is_renewed_and_a_malformed_one_stops_nothing(instal
 
     renewed = read_renewed_programs(find_program_dates(read_replacements(tmp_path / "dates.json")), is_generated=True)
     assert list(renewed) == ["drupal"] and renewed["drupal"].cycles[0] == Cycle("41.0", "2061-03-31")
+
+
+def test_a_generated_product_is_held_back_without_failing_the_update(install, tmp_path):
+    outcome, _ = install(NEW_TOMCAT | {"drupal": [release("9.5", "2061-03-31")]})
+
+    renewed = read_renewed_programs(find_program_dates(read_replacements(tmp_path / "dates.json")), is_generated=True)
+    assert (outcome.error, renewed) == (None, {}) and "Drupal" in outcome.report and "--yes" in outcome.report

@@ -51,7 +51,7 @@ from supportable.policy.tables.release_dates import next_number
 from supportable.program_dates.generated import whole_table
 from supportable.program_dates.installed import read_renewed_programs
 from supportable.program_dates.loading import DATA
-from supportable.program_dates.records import ProductCycles
+from supportable.program_dates.records import ProductCycles, ProgramProduct
 from supportable.program_dates.renewing import read_life_cycles, renew, write_life_cycles
 
 _TO_CONFIRM = (DifferenceKind.REVIVED, DifferenceKind.END_REMOVED)
@@ -284,7 +284,9 @@ def _check_acceptable(update: DatesUpdate, day: str) -> None:
 
 
 def _explain_doubts(update: DatesUpdate) -> SupportableError | None:
-    if not update.doubts:
+    # Nearly every month, one of the generated products is held back. That is reported, but must not fail a scheduled update.
+    are_all_generated = all(isinstance(doubt.product, ProgramProduct) and doubt.product.is_generated for doubt in update.doubts)
+    if not update.doubts or (update.updated and are_all_generated):
         return None
     products = joined(list(dict.fromkeys(doubt.product.title for doubt in update.doubts)))
     message = f"the dates of {products} were held back"
@@ -312,6 +314,8 @@ def _check_loading(replacements: Sequence[DateUpdate], packs: Sequence[Path], to
 
 def _report(update: DatesUpdate, data: SourceData, *, full: bool) -> list[str]:
     lines = held_back_lines(update.doubts)
+    if lines and _explain_doubts(update) is None:
+        lines.append("To accept these dates, add `--yes`.")
     sections = list_sections(update.differences, update.new_builds)
     if full:
         lines += [line for section in sections for line in section.lines]
