@@ -16,7 +16,7 @@ from typing import NamedTuple
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.formatting.words import day_in_words
 from supportable.serve import clock
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 from supportable.serve.storage.summaries import RISK, StoredProblem
 
 _IDS_AT_ONCE = 500
@@ -46,7 +46,6 @@ class Acceptance(NamedTuple):
         return f"Accepted until {day_in_words(self.until)} by {self.person}{ticket}: {self.reason}"
 
 
-_COLUMNS = "k.id, k.problem, k.status, k.system, k.owner, k.person, k.reason, k.ticket, k.until, k.at"
 _PROBLEMS = f"p.tenant = a.tenant AND p.answer = a.id AND p.kind = '{RISK}' AND p.day = ''"
 """`p` is a problem of the answer `a`."""
 _COVERS = "k.tenant = p.tenant AND k.problem = p.term AND k.system IN ('', {system}) AND k.owner IN ('', s.owner)"
@@ -112,12 +111,12 @@ def accepted_until(database: Database, ids: Sequence[str]) -> dict[str, str]:
     for start in range(0, len(ids), _IDS_AT_ONCE):
         batch = ids[start : start + _IDS_AT_ONCE]
         query = f"""
-            SELECT s.id, max(k.until) FROM systems s CROSS JOIN answers a CROSS JOIN answer_terms p CROSS JOIN acceptances k
+            SELECT s.id, max(k.until) AS until FROM systems s CROSS JOIN answers a CROSS JOIN answer_terms p CROSS JOIN acceptances k
             WHERE s.tenant = 'local' AND s.id IN ({", ".join("?" * len(batch))}) AND a.tenant = s.tenant AND a.id = s.answer AND {condition}
             AND {_PROBLEMS} AND {_COVERS.format(system="s.id")} GROUP BY s.id, p.term"""
         # Each problem is accepted until its latest acceptance ends, and the system until the first of these days.
-        for system, until in database.rows(query, *batch, *values):
-            last_days[system] = min(until, last_days.get(system, until))
+        for row in database.rows(query, *batch, *values):
+            last_days[row["id"]] = min(row["until"], last_days.get(row["id"], row["until"]))
     return last_days
 
 
@@ -130,42 +129,42 @@ def accepted_counts(database: Database, owners: Sequence[str] | None) -> dict[tu
     is_listed = "NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = s.tenant AND j.system = s.id)"
     # If both queries return an owner and answer, the second has counted all their systems, so it replaces the first.
     rows = (
-        *database.rows(f"SELECT s.owner, a.id, count(*) FROM {singly} AND {is_listed} GROUP BY 1, 2", *singly_values),
-        *database.rows(f"SELECT s.owner, a.id, s.systems - s.kept FROM {together} AND s.systems > s.kept", *together_values),
+        *database.rows(f"SELECT s.owner, a.id, count(*) AS listed FROM {singly} AND {is_listed} GROUP BY 1, 2", *singly_values),
+        *database.rows(f"SELECT s.owner, a.id, s.systems - s.kept AS listed FROM {together} AND s.systems > s.kept", *together_values),
     )
-    return {(owner, answer): systems for owner, answer, systems in rows if owners is None or owner in owners}
+    return {(row["owner"], row["id"]): row["listed"] for row in rows if owners is None or row["owner"] in owners}
 
 
 def list_all(database: Database) -> list[Acceptance]:
     """Return all acceptances, those that end first at the top."""
-    return [Acceptance(*row) for row in database.rows(f"SELECT {_COLUMNS} FROM acceptances k WHERE tenant = 'local' ORDER BY until, id")]
+    return database.records(Acceptance, "SELECT * FROM acceptances WHERE tenant = 'local' ORDER BY until, id")
 
 
 def count(database: Database) -> int:
     """Return the number of acceptances."""
-    return int(database.rows("SELECT count(*) FROM acceptances WHERE tenant = 'local'")[0][0])
+    return int(database.rows("SELECT count(*) AS total FROM acceptances WHERE tenant = 'local'")[0]["total"])
 
 
 def with_id(database: Database, acceptance: str) -> Acceptance | None:
     """Return an acceptance by its id."""
-    row = database.row(f"SELECT {_COLUMNS} FROM acceptances k WHERE tenant = 'local' AND id = ?", acceptance)
-    return None if row is None else Acceptance(*row)
+    row = database.row("SELECT * FROM acceptances WHERE tenant = 'local' AND id = ?", acceptance)
+    return None if row is None else from_row(Acceptance, row)
 
 
 def of_problem(database: Database, problem: str) -> list[Acceptance]:
     """Return the acceptances of a problem that are in effect today."""
-    query = f"SELECT {_COLUMNS} FROM acceptances k WHERE tenant = 'local' AND problem = ? AND until >= ? ORDER BY id"
-    return [Acceptance(*row) for row in database.rows(query, problem, clock.today())]
+    query = "SELECT * FROM acceptances WHERE tenant = 'local' AND problem = ? AND until >= ? ORDER BY id"
+    return database.records(Acceptance, query, problem, clock.today())
 
 
 def of_system(database: Database, system: str) -> list[Acceptance]:
     """Return the acceptances that are in effect today for any problem of a system."""
     query = f"""
-        SELECT {_COLUMNS} FROM systems s CROSS JOIN answers a CROSS JOIN answer_terms p CROSS JOIN acceptances k
+        SELECT k.* FROM systems s CROSS JOIN answers a CROSS JOIN answer_terms p CROSS JOIN acceptances k
         WHERE s.tenant = 'local' AND s.id = ? AND a.tenant = s.tenant AND a.id = s.answer
         AND {_PROBLEMS} AND {_COVERS.format(system="s.id")}
         AND k.until >= ? ORDER BY k.until, k.id"""
-    return [Acceptance(*row) for row in database.rows(query, system, clock.today())]
+    return database.records(Acceptance, query, system, clock.today())
 
 
 def match_to_problems(of_system: Sequence[Acceptance], findings: Iterable[StoredProblem]) -> dict[str, Acceptance]:
@@ -228,7 +227,7 @@ def remove(database: Database, acceptance: str) -> None:
 def take_unannounced_ends(database: Database) -> list[Acceptance]:
     """Return the acceptances whose last day has passed, and mark them so that they are returned only once. The caller commits."""
     where, today = "tenant = 'local' AND until < ? AND end_announced = 0", clock.today()
-    ended = [Acceptance(*row) for row in database.rows(f"SELECT {_COLUMNS} FROM acceptances k WHERE {where} ORDER BY id", today)]
+    ended = database.records(Acceptance, f"SELECT * FROM acceptances WHERE {where} ORDER BY id", today)
     if ended:
         database.write(f"UPDATE acceptances SET end_announced = 1 WHERE {where}", today)
     return ended

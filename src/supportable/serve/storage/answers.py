@@ -23,7 +23,7 @@ from typing import NamedTuple
 from supportable.serve.identifying.identity import ClusterIdentity, identity_from_json, identity_to_json
 from supportable.serve.notify import settling
 from supportable.serve.storage import acceptances, events, joined, placeholders
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 from supportable.serve.storage.differences import (
     StoredSystem,
     SystemsById,
@@ -117,7 +117,7 @@ def store_answers(
     old_basis = basis_of(database, source)
     _store_source(database, source, basis, notes, due)
     answer_rows = database.rows("SELECT id, summary FROM answers WHERE tenant = 'local' AND source = ?", source.id)
-    old_answers = {answer: summary_from_json(text) for answer, text in answer_rows}
+    old_answers = {row["id"]: summary_from_json(row["summary"]) for row in answer_rows}
     old_systems = _load_systems(database, source)
     new_systems = _with_earlier_ids(new_systems, old_systems)
     if source.deployment:
@@ -195,7 +195,7 @@ def _load_systems(database: Database, source: AnswerSource) -> SystemsById:
     query = """
         SELECT s.id, s.answer, s.name, s.owner, s.facts, s.names FROM answers a CROSS JOIN systems s
         WHERE a.tenant = 'local' AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id"""
-    return {row[0]: StoredSystem(*row[1:]) for row in database.each(query, source.id)}
+    return {row["id"]: from_row(StoredSystem, row) for row in database.each(query, source.id)}
 
 
 def _bring_due_forward(due: str, summaries: Iterable[AnswerSummary], day: str) -> str:
@@ -222,7 +222,7 @@ def confirm_answer(database: Database, source: AnswerSource, basis: AnswerBasis,
 
 def stored_summary(database: Database, source: AnswerSource) -> AnswerSummary:
     """Return the stored answer of a deployment that has one."""
-    return summary_from_json(database.rows("SELECT summary FROM answers WHERE tenant = 'local' AND source = ?", source.id)[0][0])
+    return summary_from_json(database.rows("SELECT summary FROM answers WHERE tenant = 'local' AND source = ?", source.id)[0]["summary"])
 
 
 def _add_answers(database: Database, source: AnswerSource, answers: Mapping[str, AnswerSummary]) -> None:

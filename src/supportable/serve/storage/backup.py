@@ -69,16 +69,17 @@ def check_folder(folder: Folder) -> CheckedContents:
     with open_database(folder.database) as database:
         damage: list[str] = []
         if not folder.url:
-            damage += [f"{DATABASE}: {row[0]}" for row in database.rows("PRAGMA integrity_check") if row[0] != "ok"]
+            results = [row["integrity_check"] for row in database.rows("PRAGMA integrity_check")]
+            damage += [f"{DATABASE}: {result}" for result in results if result != "ok"]
         damage += _find_digest_mismatches(database, "readings", ("deployment", "number"), "known")
         damage += _find_digest_mismatches(database, "fleet_files", ("fleet", "role"), "data")
-        deployments, fleets = database.rows("SELECT (SELECT count(*) FROM deployments), (SELECT count(*) FROM fleets)")[0]
+        counts = database.rows("SELECT (SELECT count(*) FROM deployments) AS deployments, (SELECT count(*) FROM fleets) AS fleets")[0]
     with closing(open_store(folder.cases)) as store:
         cases = [row.case for row in store.cases()]
         damage += [f"case `{case}`: {problem.message}" for case in cases for problem in verify_case(store, case, None, None)]
     if damage:
         raise with_problems(503, [*map(ErrorDetail, damage), ErrorDetail("the data is damaged", None, "restore an earlier backup")])
-    return CheckedContents(schema=schema, deployments=deployments, fleets=fleets, cases=len(cases))
+    return CheckedContents(schema=schema, deployments=counts["deployments"], fleets=counts["fleets"], cases=len(cases))
 
 
 def _find_digest_mismatches(database: Database, table: str, key: tuple[str, str], column: str) -> Iterator[str]:
@@ -86,9 +87,10 @@ def _find_digest_mismatches(database: Database, table: str, key: tuple[str, str]
     owner, part = key
     query = f"SELECT digest, {column} FROM {table} WHERE tenant = 'local' AND {owner} = ? AND {part} = ?"  # noqa: S608 - our own names
     for row in database.rows(f"SELECT {owner}, {part} FROM {table}"):  # noqa: S608 - as above
-        for digest, content in database.rows(query, *row):
-            if sha256(content.encode() if isinstance(content, str) else content).hexdigest() != digest:
-                yield f"{owner} `{row[0]}` is not as it was saved"
+        for stored in database.rows(query, row[owner], row[part]):
+            content = stored[column]
+            if sha256(content.encode() if isinstance(content, str) else content).hexdigest() != stored["digest"]:
+                yield f"{owner} `{row[owner]}` is not as it was saved"
 
 
 @contextmanager

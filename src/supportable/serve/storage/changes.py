@@ -11,7 +11,7 @@ fleet, every_row, ids, change and run.
 
 from typing import NamedTuple
 
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 from supportable.serve.storage.differences import BEFORE_EARLIER_OWNER
 from supportable.serve.storage.selection import Selection, Where
 from supportable.serve.storage.summaries import CHANGE_KINDS
@@ -62,11 +62,10 @@ def list_changes(database: Database, selection: Selection, *, after: str = "", l
     where.add("c.id > ?", max(after, selection.run))
     if selection.run:
         where.add("c.id < ?", _end_of_run(selection.run))
-    columns = "c.id, c.run, c.at, c.fleet, c.system, c.name, c.owner, c.kind, c.cause, c.why, c.old_status, c.new_status"
     listed = Where("s.tenant = c.tenant AND s.id = c.system").among("s.owner", selection.owners)
-    query = f"SELECT {columns}, EXISTS (SELECT 1 FROM systems s WHERE {listed}) FROM changes c WHERE {where} ORDER BY c.id LIMIT ?"
+    query = f"SELECT c.*, EXISTS (SELECT 1 FROM systems s WHERE {listed}) AS is_there FROM changes c WHERE {where} ORDER BY c.id LIMIT ?"
     rows = database.rows(query, *listed.values, *where.values, limit)
-    return [_name_owners(RecordedChange._make((*row[:-1], bool(row[-1]))), selection) for row in rows]
+    return [_name_owners(from_row(RecordedChange, row, is_there=bool(row["is_there"])), selection) for row in rows]
 
 
 def _name_owners(change: RecordedChange, selection: Selection) -> RecordedChange:
@@ -88,8 +87,8 @@ def list_runs(database: Database, selection: Selection, *, limit: int) -> list[C
             break
         worst = following[0]
         where = _where(selection._replace(run=worst.run))
-        rows = database.rows(f"SELECT c.kind, count(*) FROM changes c WHERE {where} GROUP BY 1", *where.values)
-        counts = {row[0]: row[1] for row in rows}
+        rows = database.rows(f"SELECT c.kind, count(*) AS systems FROM changes c WHERE {where} GROUP BY 1", *where.values)
+        counts = {row["kind"]: row["systems"] for row in rows}
         newest.append(ChangeRun(worst, {kind: counts[kind] for kind in CHANGE_KINDS if kind in counts}))
         after = _end_of_run(worst.run)
     return newest

@@ -160,8 +160,7 @@ def _add_machine(record: NodeReport, plain: Mapping[str, Any] | None) -> NodeRep
 def dates_of_reports(database: Database, deployment: str) -> tuple[NodeReport, ...]:
     """Return when the last report of each node was collected, unless its facts were discarded."""
     query = "SELECT node, collected_at FROM node_reports WHERE tenant = 'local' AND deployment = ? AND known != '' ORDER BY node"
-    rows = database.rows(query, deployment)
-    return tuple(make_report_record(node, moment) for node, moment in rows)
+    return tuple(make_report_record(row["node"], row["collected_at"]) for row in database.rows(query, deployment))
 
 
 def make_report_record(node: str, collected_at: str) -> NodeReport:

@@ -83,15 +83,15 @@ def load_pseudonym_key(database: Database) -> str:
 
 def hide_stored_names(database: Database) -> None:
     """Rename the systems that a proposed mapping named by a secret, so that no page shows it before the first check."""
-    for fleet, mapping, looks in database.rows("SELECT id, mapping, looks FROM fleets"):
-        source, profile = AnswerSource(fleet=fleet), json.loads(looks)
+    for fleet in database.rows("SELECT id, mapping, looks FROM fleets"):
+        source, profile = AnswerSource(fleet=fleet["id"]), json.loads(fleet["looks"])
         samples = _list_secret_samples(profile)
         if not samples:
             continue
         key = load_pseudonym_key(database)
         database.begin()
         names = _list_names(database, source)
-        if _has_secret_key(mapping) and not samples.isdisjoint(names):
+        if _has_secret_key(fleet["mapping"]) and not samples.isdisjoint(names):
             # The systems still have secret names.
             names += _list_former_names(database, source)
         elif _has_secret_key(profile["proposed"]):
@@ -164,7 +164,7 @@ def _list_names(database: Database, source: AnswerSource) -> list[str]:
     query = (
         "SELECT s.name FROM systems s JOIN answers a ON a.tenant = s.tenant AND a.id = s.answer WHERE a.tenant = 'local' AND a.source = ?"
     )
-    return [name for (name,) in database.rows(query, source.id)]
+    return [row["name"] for row in database.rows(query, source.id)]
 
 
 def _list_former_names(database: Database, source: AnswerSource, *, until_run: str = "") -> list[str]:
@@ -172,13 +172,13 @@ def _list_former_names(database: Database, source: AnswerSource, *, until_run: s
     query = """
         SELECT DISTINCT c.name FROM changes c WHERE c.tenant = 'local' AND c.source = ? AND c.run >= ?
         AND NOT EXISTS (SELECT 1 FROM systems s WHERE s.tenant = c.tenant AND s.id = c.system)"""
-    return [name for (name,) in database.rows(query, source.id, until_run)]
+    return [row["name"] for row in database.rows(query, source.id, until_run)]
 
 
 def _list_names_before_remapping(database: Database, source: AnswerSource, samples: set[str]) -> list[str]:
     """Return the secret names that the change log still has, after the user has mapped another key."""
     query = "SELECT run, name FROM changes WHERE tenant = 'local' AND source = ? AND kind = 'gone' ORDER BY run"
-    for run, name in database.rows(query, source.id):
-        if name in samples:
-            return _list_former_names(database, source, until_run=run)
+    for row in database.rows(query, source.id):
+        if row["name"] in samples:
+            return _list_former_names(database, source, until_run=row["run"])
     return []

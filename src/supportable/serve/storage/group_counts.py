@@ -7,6 +7,7 @@ Systems with the same answer share one row `a` of `answers`, and the queries rea
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
 from hashlib import sha256
+from typing import Literal
 
 from supportable.answer.groups import Group
 from supportable.serve.storage.database import Database
@@ -21,8 +22,8 @@ def by_status(database: Database, selection: Selection, *, maximum: int = 0) -> 
     group, values = group_expression(selection.cutoffs)
     limit = f"LIMIT {maximum:d}" if maximum and selection.common_name else ""
     rows = f"SELECT {group} AS own_group, a.status, {weight} AS systems FROM {tables} WHERE {where} {limit}"
-    query = f"SELECT own_group, status, sum(systems) FROM ({rows}) counted GROUP BY 1, 2"
-    counts = {(name, status): count for name, status, count in database.rows(query, *values, *where.values)}
+    query = f"SELECT own_group, status, sum(systems) AS systems FROM ({rows}) counted GROUP BY 1, 2"
+    counts = {(row["own_group"], row["status"]): row["systems"] for row in database.rows(query, *values, *where.values)}
     by_group = {}
     for name in Group:
         by_group[name] = {status: counts[name, status] for status in STATUSES if (name, status) in counts}
@@ -31,24 +32,23 @@ def by_status(database: Database, selection: Selection, *, maximum: int = 0) -> 
 
 def by_owner(database: Database, selection: Selection) -> dict[str, dict[Group, int]]:
     """Return the counts of each owner, starting with those who have the most systems in the most urgent group."""
-    tables, where, weight = tables_for_counting(selection, by_owner=True)
-    group, values = group_expression(selection.cutoffs)
-    query = f"SELECT {group}, s.owner, sum({weight}) FROM {tables} WHERE {where} GROUP BY 1, 2"
-    counts: dict[str, dict[Group, int]] = {}
-    for name, owner, count in database.rows(query, *values, *where.values):
-        counts.setdefault(owner, dict.fromkeys(Group, 0))[Group(name)] = count
+    counts = _count_by(database, selection, "s.owner")
     urgent_first = sorted(counts, key=lambda owner: ([-count for count in counts[owner].values()], owner))
     return {owner: counts[owner] for owner in urgent_first}
 
 
 def by_fleet(database: Database, selection: Selection) -> dict[str, dict[Group, int]]:
     """Return the counts of each fleet by its id."""
-    tables, where, weight = tables_for_counting(selection._replace(every_row=True))
+    return _count_by(database, selection._replace(every_row=True), "a.fleet")
+
+
+def _count_by(database: Database, selection: Selection, column: Literal["s.owner", "a.fleet"]) -> dict[str, dict[Group, int]]:
+    tables, where, weight = tables_for_counting(selection, by_owner=column == "s.owner")
     group, values = group_expression(selection.cutoffs)
-    query = f"SELECT {group}, a.fleet, sum({weight}) FROM {tables} WHERE {where} GROUP BY 1, 2"
+    query = f"SELECT {group} AS own_group, {column} AS name, sum({weight}) AS total FROM {tables} WHERE {where} GROUP BY 1, 2"
     counts: dict[str, dict[Group, int]] = {}
-    for name, fleet, count in database.rows(query, *values, *where.values):
-        counts.setdefault(fleet, dict.fromkeys(Group, 0))[Group(name)] = count
+    for row in database.rows(query, *values, *where.values):
+        counts.setdefault(row["name"], dict.fromkeys(Group, 0))[Group(row["own_group"])] = row["total"]
     return counts
 
 

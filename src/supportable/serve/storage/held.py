@@ -9,7 +9,7 @@ from enum import StrEnum
 from pathlib import Path
 from typing import NamedTuple
 
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 
 
 class HoldReason(StrEnum):
@@ -57,8 +57,8 @@ class HeldExport(NamedTuple):
 
 def by_fleet(database: Database) -> dict[str, HeldExport]:
     """Return the held export of each fleet that has one."""
-    query = "SELECT fleet, id, at, person, name, reason, message, mapping, looks FROM held_exports WHERE tenant = 'local' ORDER BY fleet"
-    return {row["fleet"]: HeldExport(*row)._replace(reason=HoldReason(row["reason"])) for row in database.rows(query)}
+    query = "SELECT *, looks AS inspection FROM held_exports WHERE tenant = 'local' ORDER BY fleet"
+    return {row["fleet"]: from_row(HeldExport, row, reason=HoldReason(row["reason"])) for row in database.rows(query)}
 
 
 def store(database: Database, export: HeldExport, files: Iterable[tuple[str, Path, str]]) -> None:
@@ -73,13 +73,13 @@ def store(database: Database, export: HeldExport, files: Iterable[tuple[str, Pat
 def read_files(database: Database, fleet: str) -> dict[str, tuple[str, bytes]]:
     """Return the name and content of each held file of a fleet, by role."""
     query = "SELECT role, name, data FROM held_files WHERE tenant = 'local' AND fleet = ?"
-    return {role: (name, bytes(data)) for role, name, data in database.rows(query, fleet)}
+    return {row["role"]: (row["name"], bytes(row["data"])) for row in database.rows(query, fleet)}
 
 
 def release(database: Database, fleet: str) -> list[str]:
     """Make the held files those of the fleet, and return their roles."""
     query = "SELECT role FROM held_files WHERE tenant = 'local' AND fleet = ? ORDER BY role DESC"
-    roles = [role for (role,) in database.rows(query, fleet)]
+    roles = [row["role"] for row in database.rows(query, fleet)]
     database.write_each("DELETE FROM fleet_files WHERE tenant = 'local' AND fleet = ? AND role = ?", ((fleet, role) for role in roles))
     copy = "INSERT INTO fleet_files SELECT tenant, fleet, role, name, digest, data FROM held_files WHERE tenant = 'local' AND fleet = ?"
     database.write(copy, fleet)

@@ -16,7 +16,7 @@ from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.serve.storage import names
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 from supportable.serve.storage.names import NamedSystem
 
 BY_REPORT, BY_EXPORT, BY_UPLOAD, LOST = "report", "export", "upload", "lost"
@@ -28,7 +28,6 @@ FROM_FORM = "from_form"
 """The key in `fleets.looks` that marks an upload. Earlier versions did not store it."""
 NOT_TAKEN_OVER = "{}"
 """The `facts` of a row that was saved as a deployment before schema 4, until the deployment first follows it."""
-_COLUMNS = "j.system, j.deployment, j.fleet, j.name, j.owner, j.facts, j.export, j.seen_at, j.step, j.missing"
 
 
 class JoinedPart(NamedTuple):
@@ -76,25 +75,25 @@ def remove(database: Database, system: str) -> None:
 
 def _adjust_joined_count(database: Database, system: str, change: int) -> None:
     """Add 1 or -1 to the number of joined systems that have this system's answer."""
-    for owner, answer in database.rows("SELECT owner, answer FROM systems WHERE tenant = 'local' AND id = ?", system):
-        database.write("UPDATE answers SET kept = kept + ? WHERE tenant = 'local' AND id = ?", change, answer)
+    for row in database.rows("SELECT owner, answer FROM systems WHERE tenant = 'local' AND id = ?", system):
+        database.write("UPDATE answers SET kept = kept + ? WHERE tenant = 'local' AND id = ?", change, row["answer"])
         for_owner = "UPDATE answer_owners SET kept = kept + ? WHERE tenant = 'local' AND owner = ? AND answer = ?"
-        database.write(for_owner, change, owner, answer)
+        database.write(for_owner, change, row["owner"], row["answer"])
 
 
 def _load_joined(row: Row) -> JoinedPart:
-    return JoinedPart(*row)._replace(missing=bool(row["missing"]))
+    return from_row(JoinedPart, row, missing=bool(row["missing"]))
 
 
 def of_system(database: Database, system: str) -> JoinedPart | None:
     """Return how a system is joined into a deployment, if it is."""
-    row = database.row(f"SELECT {_COLUMNS} FROM joined_systems j WHERE j.tenant = 'local' AND j.system = ?", system)
+    row = database.row("SELECT * FROM joined_systems j WHERE j.tenant = 'local' AND j.system = ?", system)
     return None if row is None else _load_joined(row)
 
 
 def parts_of(database: Database, deployment: str) -> list[JoinedPart]:
     """Return the systems that are joined into a deployment."""
-    query = f"SELECT {_COLUMNS} FROM joined_systems j WHERE j.tenant = 'local' AND j.deployment = ? ORDER BY j.fleet, j.name, j.system"
+    query = "SELECT * FROM joined_systems j WHERE j.tenant = 'local' AND j.deployment = ? ORDER BY j.fleet, j.name, j.system"
     return [_load_joined(row) for row in database.rows(query, deployment)]
 
 
@@ -106,7 +105,7 @@ def list_outdated_deployments(database: Database) -> list[str]:
         WHERE j.tenant = 'local' AND j.fleet != ''
         AND (f.id IS NULL OR CAST(s.id IS NULL AS INTEGER) != j.missing OR s.facts != j.facts OR s.owner != j.owner)
         ORDER BY 1"""
-    return [deployment for (deployment,) in database.rows(query)]
+    return [row["deployment"] for row in database.rows(query)]
 
 
 def recount_joined(database: Database) -> None:
@@ -114,7 +113,7 @@ def recount_joined(database: Database) -> None:
     query = """
         SELECT s.owner, s.answer FROM joined_systems j CROSS JOIN systems s
         WHERE j.tenant = 'local' AND s.tenant = j.tenant AND s.id = j.system"""
-    hidden = [(owner, answer) for owner, answer in database.rows(query)]
+    hidden = [(row["owner"], row["answer"]) for row in database.rows(query)]
     database.write("UPDATE answers SET kept = 0 WHERE tenant = 'local' AND kept > 0")
     database.write("UPDATE answer_owners SET kept = 0 WHERE tenant = 'local' AND kept > 0")
     database.write_each("UPDATE answers SET kept = kept + 1 WHERE tenant = 'local' AND id = ?", ((answer,) for _, answer in hidden))
@@ -138,7 +137,7 @@ def queue_matches(database: Database, arrived: Sequence[NamedSystem]) -> None:
 
 def list_waiting(database: Database) -> list[str]:
     """Return the id of each row that waits to be joined."""
-    return [system for (system,) in database.rows("SELECT system FROM waiting_joins WHERE tenant = 'local' ORDER BY system")]
+    return [row["system"] for row in database.rows("SELECT system FROM waiting_joins WHERE tenant = 'local' ORDER BY system")]
 
 
 def waiting_with_nodes_of(database: Database, system: str) -> list[str]:
@@ -148,7 +147,7 @@ def waiting_with_nodes_of(database: Database, system: str) -> list[str]:
         WHERE own.tenant = 'local' AND own.system = ? AND n.tenant = own.tenant AND n.name = own.name AND n.kind = own.kind
         AND w.tenant = n.tenant AND w.system = n.system AND s.tenant = w.tenant AND s.id = w.system
         AND s.owner = (SELECT owner FROM systems WHERE tenant = 'local' AND id = ?) ORDER BY 1"""
-    return [row for (row,) in database.rows(query, system, system)]
+    return [row["system"] for row in database.rows(query, system, system)]
 
 
 def stop_waiting(database: Database, system: str) -> bool:
@@ -164,7 +163,7 @@ def keep_apart(database: Database, system: str, other: str) -> None:
 
 def kept_apart_from(database: Database, system: str) -> set[str]:
     """Return the systems that somebody said a system is not."""
-    return {other for (other,) in database.rows("SELECT other FROM kept_apart WHERE tenant = 'local' AND system = ?", system)}
+    return {row["other"] for row in database.rows("SELECT other FROM kept_apart WHERE tenant = 'local' AND system = ?", system)}
 
 
 def forget_apart(database: Database, system: str, others: Iterable[str]) -> None:
@@ -185,13 +184,13 @@ def lost_at(database: Database, deployment: str) -> str:
 
 def record_seen(database: Database, deployment: str) -> None:
     """Write when a deployment was last seen: by its nodes if they report, and otherwise by an export."""
-    reports = f"SELECT heard_at, '{BY_REPORT}' FROM node_reports WHERE tenant = 'local' AND deployment = ?"
+    reports = f"SELECT heard_at AS seen_at, '{BY_REPORT}' AS seen_by FROM node_reports WHERE tenant = 'local' AND deployment = ?"
     exports = f"""
-        SELECT j.seen_at, coalesce(nullif(r.seen_by, ''), '{BY_EXPORT}') FROM joined_systems j
+        SELECT j.seen_at, coalesce(nullif(r.seen_by, ''), '{BY_EXPORT}') AS seen_by FROM joined_systems j
         LEFT JOIN sources r ON r.tenant = j.tenant AND r.fleet = j.fleet
         WHERE j.tenant = 'local' AND j.deployment = ? AND j.fleet != '' AND j.seen_at != ''"""
     sightings = database.rows(reports, deployment) or database.rows(exports, deployment)
-    seen_at, seen_by = max(map(tuple, sightings), default=("", ""))
+    seen_at, seen_by = max(((row["seen_at"], row["seen_by"]) for row in sightings), default=("", ""))
     if lost := lost_at(database, deployment):
         seen_at, seen_by = seen_at or lost, LOST
     database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = 'local' AND deployment = ?", seen_at, seen_by, deployment)
@@ -210,9 +209,9 @@ def record_export(database: Database, fleet: str) -> None:
     fleet_row = database.row(query, fleet)
     if fleet_row is None:
         return
-    arrived_at, seen_by = fleet_row[0], kind_of_export(fleet_row[1])
+    arrived_at, seen_by = fleet_row["at"], kind_of_export(fleet_row["looks"])
     database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = 'local' AND fleet = ?", arrived_at, seen_by, fleet)
     in_export = "tenant = 'local' AND fleet = ? AND EXISTS (SELECT 1 FROM systems s WHERE s.tenant = j.tenant AND s.id = j.system)"
     database.write(f"UPDATE joined_systems AS j SET seen_at = ? WHERE {in_export}", arrived_at, fleet)
-    for (deployment,) in database.rows(f"SELECT DISTINCT deployment FROM joined_systems j WHERE {in_export}", fleet):
-        record_seen(database, deployment)
+    for row in database.rows(f"SELECT DISTINCT deployment FROM joined_systems j WHERE {in_export}", fleet):
+        record_seen(database, row["deployment"])

@@ -16,7 +16,7 @@ from supportable.errors import UsageError
 from supportable.evidence.collectors.token_files import ENROLMENT_PREFIX
 from supportable.serve.access.roles import Requester
 from supportable.serve.clock import now
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 from supportable.serve.storage.schema import TENANT
 
 LINK, BROWSER, TOKEN = "link", "browser", "token"
@@ -43,7 +43,6 @@ class TokenScope(NamedTuple):
 
 
 UNBOUND = TokenScope()
-_SELECT = "SELECT substr(digest, 1, 16), person, account, name, may, ends_at, owner, deployment, new_deployment, node, bundle FROM keys"
 
 
 class AccessKey(NamedTuple):
@@ -73,9 +72,8 @@ def _digest_range(key_id: str) -> tuple[str, str]:
 
 
 def _find_unexpired(database: Database, kind: str, condition: str, *values: object) -> list[AccessKey]:
-    rows = database.rows(f"{_SELECT} WHERE kind = ? AND ends_at > ? AND {condition} ORDER BY made_at, digest", kind, now(), *values)
-    scope_at = -len(TokenScope._fields)
-    return [AccessKey._make((*row[:scope_at], TokenScope._make(row[scope_at:]))) for row in rows]
+    query = f"SELECT *, substr(digest, 1, 16) AS id FROM keys WHERE kind = ? AND ends_at > ? AND {condition} ORDER BY made_at, digest"
+    return [from_row(AccessKey, row, scope=from_row(TokenScope, row)) for row in database.rows(query, kind, now(), *values)]
 
 
 def _make_key(database: Database, who: Requester, *, kind: str, lasts: timedelta, name: str = "", scope: TokenScope = UNBOUND) -> str:
@@ -170,7 +168,7 @@ def list_expiring(database: Database, *, before: str) -> list[ExpiringToken]:
             coalesce(d.name, k.new_deployment) AS deployment_name, coalesce(d.owner, k.owner) AS owner
         FROM keys k LEFT JOIN deployments d ON d.tenant = k.tenant AND d.id = k.deployment
         WHERE k.tenant = 'local' AND k.kind = ? AND k.ends_at < ? ORDER BY k.ends_at"""
-    return [ExpiringToken._make(row[column] for column in ExpiringToken._fields) for row in database.rows(query, TOKEN, before)]
+    return database.records(ExpiringToken, query, TOKEN, before)
 
 
 def hand_to_system(database: Database, token: AccessKey) -> None:
