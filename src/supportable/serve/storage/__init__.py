@@ -1,1 +1,1 @@
-"""The storage of the console: its database in SQLite or PostgreSQL, keys, stored answers, and backups."""
+"""The storage of the console: its database in SQLite or PostgreSQL, answers, people, keys, audit log, events, outbox and backups."""
