@@ -123,7 +123,9 @@ def _split_row(line: str, starts: list[int]) -> list[str]:
 
 def _by_columns(line: str) -> str:
     """Return a line with a NUL after each character that takes two columns of a terminal, as Chinese ones do."""
-    return line if line.isascii() else "".join(f"{sign}\0" if unicodedata.east_asian_width(sign) in "WF" else sign for sign in line)
+    if line.isascii():
+        return line
+    return "".join(f"{sign}\0" if unicodedata.east_asian_width(sign) in "WF" else sign for sign in line)
 
 
 READER = Reader(name="program-tables", reads="tables of `Get-Package`, `wmic product` and `winget list`", recognises=recognises, read=read)
