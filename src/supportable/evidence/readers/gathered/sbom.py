@@ -2,6 +2,8 @@
 
 `pkg:rpm/redhat/nginx@1.20.1-22.el9?epoch=2&distro=rhel-9.6` is a package, and suggests the operating system. `pkg:npm/redis@3.1.2` is a
 library, and says nothing. A bill may cover only one image or folder, so nothing follows from a missing package.
+
+No sample was available.
 """
 
 import json
