@@ -11,7 +11,7 @@ from supportable.serve.access import visibility
 from supportable.serve.access.roles import OPERATOR, TOKEN_RIGHTS, Requester
 from supportable.serve.config import Settings
 from supportable.serve.refusals import Refusal, not_found
-from supportable.serve.storage import keys, people, sources
+from supportable.serve.storage import keys, ownership, people, sources
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.keys import AccessKey, TokenScope
@@ -84,8 +84,7 @@ def create(database: Database, who: Requester, *, may: str, name: str, days: int
 
 def _scope_for_sending(database: Database, who: Requester, deployment: str, owner: str) -> TokenScope:
     """Return the scope for the visible deployment with this name, or else with this id; without one, for a new deployment."""
-    query = "SELECT id, owner FROM deployments WHERE tenant = 'local' AND (name = ? OR id = ?) ORDER BY name != ?"
-    for deployment_id, present_owner in database.rows(query, deployment, deployment, deployment):
+    for deployment_id, present_owner in ownership.by_deployment_called(database, deployment).items():
         if not visibility.sees_owner(who.acting("read"), present_owner):
             continue
         visibility.check_visible(database, who, "deployment", deployment_id)
@@ -108,8 +107,7 @@ def list_revocable(database: Database, who: Requester) -> list[AccessKey]:
     changeable = set()
     if who.can("send"):
         sender = who.acting("send")
-        rows = database.rows("SELECT id, owner FROM deployments WHERE tenant = 'local'")
-        changeable = {deployment for deployment, owner in rows if visibility.sees_owner(sender, owner)}
+        changeable = {deployment for deployment, owner in ownership.by_deployment(database).items() if visibility.sees_owner(sender, owner)}
     return [token for token in everybodys if _is_own(who, token) or token.scope.deployment in changeable]
 
 

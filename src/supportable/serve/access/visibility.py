@@ -12,6 +12,7 @@ from collections.abc import Callable, Mapping
 
 from supportable.serve.access.roles import Requester
 from supportable.serve.refusals import Refusal, not_found
+from supportable.serve.storage import ownership
 from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.database import Database
 
@@ -32,22 +33,22 @@ def sees_owner(who: Requester, owner: str) -> bool:
     return who.owners is None or owner_label(owner) in who.owners
 
 
-def _visibility_test(query: str) -> Callable[[Database, Requester, str], bool]:
-    """Return a test of whether a sender may see the thing with an id. `query` selects its owner by that id."""
+def _visibility_test(what: ownership.Owned) -> Callable[[Database, Requester, str], bool]:
+    """Return a test of whether a sender may see the thing with an id."""
 
     def sees(database: Database, who: Requester, name: str) -> bool:
-        return who.owners is None or any(sees_owner(who, owner) for (owner,) in database.rows(query, name))
+        return who.owners is None or any(sees_owner(who, owner) for owner in ownership.owners_of(database, what, name))
 
     return sees
 
 
-sees_deployment = _visibility_test("SELECT owner FROM deployments WHERE tenant = 'local' AND id = ?")
-sees_case = _visibility_test("SELECT owner FROM case_systems WHERE tenant = 'local' AND case_id = ?")
+sees_deployment = _visibility_test("deployment")
+sees_case = _visibility_test("case")
 _SEES: Mapping[str, Callable[[Database, Requester, str], bool]] = {
     "deployment": sees_deployment,
     "case": sees_case,
-    "system": _visibility_test("SELECT owner FROM systems WHERE tenant = 'local' AND id = ?"),
-    "risk": _visibility_test("SELECT owner FROM acceptances WHERE tenant = 'local' AND id = ? AND owner != ''"),
+    "system": _visibility_test("system"),
+    "risk": _visibility_test("risk"),
     "fleet": lambda _database, who, _name: who.owners is None,
 }
 
@@ -68,8 +69,7 @@ def visible_cases(database: Database, who: Requester) -> Callable[[str], bool]:
     """Return a test for the ids of cases, made with one query."""
     if who.owners is None:
         return lambda _case: True
-    rows = database.rows("SELECT case_id, owner FROM case_systems WHERE tenant = 'local'")
-    return {case for case, owner in rows if sees_owner(who, owner)}.__contains__
+    return {case for case, owner in ownership.by_case(database).items() if sees_owner(who, owner)}.__contains__
 
 
 def narrowed_owners(who: Requester, owner: str) -> tuple[str, ...] | None:

@@ -73,9 +73,9 @@ def _node_age_gauge(call: Call, reports: Sequence[Row]) -> Metric:
     samples = [(owner_label(owner), deployment, node, float(_seconds_since(at))) for owner, deployment, node, at in reports]
     visible_owners = {deployment: owner_label(owner) for owner, deployment, _, _ in reports}
     # A member of a reporting cluster that has never reported itself has an infinite age.
-    for deployment, _, _, _, node in names.missing_members(call.database):
-        if deployment in visible_owners:
-            samples.append((visible_owners[deployment], deployment, node, inf))
+    for member in names.missing_members(call.database):
+        if member.deployment in visible_owners:
+            samples.append((visible_owners[member.deployment], member.deployment, member.node, inf))
     return _gauge("node_report_age_seconds", "Time since a node was last heard from.", ("owner", "deployment", "node"), samples)
 
 

@@ -19,7 +19,7 @@ from supportable.formatting.words import capitalised, counted, joined, shortened
 from supportable.names.keys import label
 from supportable.report.fact_words import fact_label, value_in_words
 from supportable.serve.identifying.citations import origin_of, report_folder
-from supportable.serve.storage import reports
+from supportable.serve.storage import reports, sources
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.knowledge import evidence_from_json
 
@@ -69,11 +69,8 @@ def describe_agreement(database: Database, deployment: str, fields: Collection[s
 
 
 def _load_facts(database: Database, deployment: str) -> Deployment | None:
-    query = """
-        SELECT r.known FROM deployments d JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number
-        WHERE d.tenant = 'local' AND d.id = ?"""
-    row = database.row(query, deployment) if deployment else None
-    return evidence_from_json(row["known"]).reading.deployment if row else None
+    stored = sources.find_deployment(database, deployment) if deployment else None
+    return evidence_from_json(stored.known).reading.deployment if stored else None
 
 
 def _list_differences(whole: Deployment, reported: _Reported, fields: Collection[str]) -> Iterator[Disagreement]:

@@ -13,7 +13,7 @@ from supportable.errors import ErrorDetail
 from supportable.formatting.numbers import many
 from supportable.formatting.words import capitalised
 from supportable.serve.notify.scans import announce_once, date_in_words
-from supportable.serve.storage import held, joined
+from supportable.serve.storage import held, joined, ownership, sources
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.events import IMPORT_FAILED, IMPORT_OVERDUE, Event
 from supportable.serve.storage.groups import Cutoffs
@@ -39,13 +39,13 @@ def scan_exports(database: Database, cutoffs: Cutoffs) -> None:
         lines = (f"{export.name}, from {export.person}: {export.message}.", advice)
         event = Event(IMPORT_FAILED, "", "", "the latest export was not imported", lines, "/files", {"reason": export.reason.value})
         failed |= _for_all_recipients(database, export.fleet, export.id, event)
-    for fleet, at, looks in database.rows("SELECT id, at, looks FROM fleets WHERE tenant = 'local' AND at < ? ORDER BY id", cutoffs.export):
-        if not cutoffs.describe_overdue(joined.kind_of_export(looks), at):
+    for fleet in sources.list_exports(database, before=cutoffs.export):
+        if not cutoffs.describe_overdue(joined.kind_of_export(fleet.looks), fleet.at):
             continue
-        summary = f"no export was imported since {date_in_words(at)}"
-        advice = "A newer one is held." if fleet in held_exports else "Check the job that sends it, or upload a newer one."
-        event = Event(IMPORT_OVERDUE, "", "", summary, (advice,), "/files", {"last_export": at})
-        overdue |= _for_all_recipients(database, fleet, at, event)
+        summary = f"no export was imported since {date_in_words(fleet.at)}"
+        advice = "A newer one is held." if fleet.id in held_exports else "Check the job that sends it, or upload a newer one."
+        event = Event(IMPORT_OVERDUE, "", "", summary, (advice,), "/files", {"last_export": fleet.at})
+        overdue |= _for_all_recipients(database, fleet.id, fleet.at, event)
     announce_once(database, _HELD, failed)
     announce_once(database, IMPORT_OVERDUE, overdue)
 
@@ -70,14 +70,11 @@ def _for_all_recipients(database: Database, fleet: str, state: str, event: Event
     The draft has no name and no owner, its path is relative to the fleet's page, and its last line is the advice. `state`, such as the
     id of the export, tells this event from an earlier one of the same fleet.
     """
-    query = """
-        SELECT o.owner, sum(o.systems) FROM answers a CROSS JOIN answer_owners o
-        WHERE a.tenant = 'local' AND a.source = ? AND o.tenant = a.tenant AND o.answer = a.id GROUP BY 1 ORDER BY 1"""
-    owners = {owner: int(count) for owner, count in database.rows(query, AnswerSource(fleet).id)}
-    names = [name for (name,) in database.rows("SELECT name FROM fleets WHERE tenant = 'local' AND id = ?", fleet)]
-    if not names:
+    owners = ownership.count_in_source(database, AnswerSource(fleet))
+    name = sources.fleet_name(database, fleet)
+    if name is None:
         return {}  # deleted meanwhile
-    event = event._replace(name=f"Fleet {names[0]}", details={"fleet": fleet, **event.details})
+    event = event._replace(name=f"Fleet {name}", details={"fleet": fleet, **event.details})
     *explanation, advice = event.lines
     lines = (*explanation, *_out_of_date(sum(owners.values())), advice)
     by_key: _EventsByKey = {(fleet, state): event._replace(lines=lines, path=f"/fleets/{quote(fleet, safe='')}{event.path}")}

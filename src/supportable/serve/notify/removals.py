@@ -10,7 +10,7 @@ from supportable.serve.notify.answer_changes import describe_first_problem
 from supportable.serve.storage import events
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.events import SYSTEM_REMOVED, Event
-from supportable.serve.storage.sources import AnswerSource
+from supportable.serve.storage.sources import AnswerSource, each_listed_system
 from supportable.serve.storage.summaries import STATUSES, AnswerSummary, summary_from_json
 
 
@@ -31,11 +31,10 @@ def removal_event(name: str, owner: str, last: AnswerSummary, cause: str) -> Eve
 
 def record_deletion(database: Database, source: AnswerSource, cause: str) -> None:
     """Record the events for the listed systems of a fleet or a deployment that is about to be deleted."""
-    query = """
-        SELECT s.name, s.owner, a.summary FROM answers a CROSS JOIN systems s
-        WHERE a.tenant = 'local' AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id
-        AND NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = s.tenant AND j.system = s.id)"""
     parse_summary = cache(summary_from_json)
-    systems = database.each(query, source.id)
-    removals = [removal_event(name, owner, parse_summary(text), cause) for name, owner, text in systems if parse_summary(text).problems]
+    removals = []
+    for system in each_listed_system(database, source):
+        last = parse_summary(system.summary)
+        if last.problems:
+            removals.append(removal_event(system.name, system.owner, last, cause))
     events.record(database, removals)

@@ -21,7 +21,7 @@ from supportable.serve.notify import content, digest, settling
 from supportable.serve.notify.answer_changes import is_news_of_problems
 from supportable.serve.notify.attempts import Undelivered
 from supportable.serve.notify.settings import NotificationSettings, Recipient
-from supportable.serve.storage import events, outbox
+from supportable.serve.storage import events, outbox, unsettled
 from supportable.serve.storage.acceptances import AcceptedRisks, accepted_until
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.database import Database
@@ -56,7 +56,7 @@ def route(database: Database, settings: Settings, origin: str) -> None:
     oldest_held = events.oldest(database, HELD)
     is_held_too_long = oldest_held != "" and oldest_held < clock.now(-HELD_MAX)
     settling_time = timedelta(hours=notifications.settle_hours)
-    has_settled_answers = settling.any_settled(database, settling_time)
+    has_settled_answers = unsettled.any_settled(database, settling_time)
     has_news = is_held_too_long or has_settled_answers or events.oldest(database, READY)
     if not has_news and events.load_mark(database, _LAST_DIGEST) >= digest_date:
         return

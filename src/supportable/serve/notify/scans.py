@@ -15,7 +15,7 @@ from supportable.case.stores.store import CaseRow, CaseStore
 from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.config import Settings
-from supportable.serve.storage import events, keys, people
+from supportable.serve.storage import events, keys, ownership, people, reports
 from supportable.serve.storage.answers import owner_label, system_id
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.events import CASE_ASSIGNED, CASE_LATE, NODE_MISSING, NODE_SILENT, TOKEN_EXPIRING, Event
@@ -62,25 +62,21 @@ def date_in_words(moment: str) -> str:
 def scan_nodes(database: Database, silent_after: timedelta) -> None:
     """Record the nodes that have fallen silent since the last scan, or have now been waited for long enough."""
     database.begin()
-    query = """
-        SELECT d.id, d.name, d.owner, n.node, n.heard_at FROM node_reports n
-        JOIN deployments d ON d.tenant = n.tenant AND d.id = n.deployment
-        WHERE n.tenant = 'local' AND n.heard_at < ? ORDER BY d.id, n.node"""
     silent: dict[tuple[str, ...], Event] = {
-        (deployment, node, heard_at): Event(
+        (last.deployment, last.node, last.heard_at): Event(
             kind=NODE_SILENT,
-            name=name,
-            owner=owner_label(owner),
-            summary=f"node {node} stopped reporting",
+            name=last.name,
+            owner=owner_label(last.owner),
+            summary=f"node {last.node} stopped reporting",
             lines=(
-                f"Its last report arrived on {date_in_words(heard_at)}, so the answer may be out of date.",
+                f"Its last report arrived on {date_in_words(last.heard_at)}, so the answer may be out of date.",
                 "Check its timer and its token.",
             ),
-            path=events.system_path("", deployment),
-            details={"node": node, "last_report": heard_at},
-            system=system_id(AnswerSource(deployment=deployment), ""),
+            path=events.system_path("", last.deployment),
+            details={"node": last.node, "last_report": last.heard_at},
+            system=system_id(AnswerSource(deployment=last.deployment), ""),
         )
-        for deployment, name, owner, node, heard_at in database.rows(query, clock.now(-silent_after))
+        for last in reports.list_silent(database, since=clock.now(-silent_after))
     }
     announce_once(database, NODE_SILENT, silent)
     announce_once(database, NODE_MISSING, _missing_nodes(database, silent_after))
@@ -91,24 +87,22 @@ def _missing_nodes(database: Database, silent_after: timedelta) -> dict[tuple[st
 
     This also marks since when each member is missing.
     """
-    members = {}
-    for deployment, system, name, owner, node in missing_members(database):
-        members[f"{system} {node}"] = (deployment, system, name, owner, node)
+    members = {f"{member.system} {member.node}": member for member in missing_members(database)}
     noticed = events.load_marks(database, _MISSING_SINCE)
     since = {key: noticed.get(key, clock.now()) for key in members}
     events.set_marks(database, _MISSING_SINCE, since)
     return {
         (key,): Event(
             kind=NODE_MISSING,
-            name=name,
-            owner=owner,
-            summary=f"node {node} has never reported",
+            name=member.name,
+            owner=member.owner,
+            summary=f"node {member.node} has never reported",
             lines=("Other nodes of this cluster report, but what only this one knows is not checked.", "Set up its daily report."),
-            path=events.system_path(system, deployment),
-            details={"node": node},
-            system=system,
+            path=events.system_path(member.system, member.deployment),
+            details={"node": member.node},
+            system=member.system,
         )
-        for key, (deployment, system, name, owner, node) in members.items()
+        for key, member in members.items()
         if since[key] < clock.now(-silent_after)
     }
 
@@ -165,8 +159,7 @@ def scan_cases(database: Database, store: CaseStore) -> None:
     database.begin()
     if events.load_marks(database, CASE_ASSIGNED) != cursors:
         return  # Another scan came first.
-    owned = database.rows("SELECT case_id, owner FROM case_systems WHERE tenant = 'local'")
-    owners = {case: owner_label(owner) for case, owner in owned}
+    owners = {case: owner_label(owner) for case, owner in ownership.by_case(database).items()}
     events.record(database, (event._replace(owner=owners.get(event.case, "")) for event in handovers))
     events.set_marks(database, CASE_ASSIGNED, cursors | {row.case: str(row.number) for row in changed})
     late = (row for row in rows if brief.matches_filters(row.summary, clock.today(), owner=None, is_open=True, late=True))

@@ -152,14 +152,24 @@ def certain_pairs(systems: Iterable[NamedSystem], others: Iterable[NamedSystem])
                 yield system, other
 
 
-def missing_members(database: Database) -> list[tuple[str, ...]]:
-    """Return the members of reporting clusters that have sent no report: deployment, system, its name, owner and node."""
+class MissingMember(NamedTuple):
+    """A `node` that has sent no report; the other fields describe its cluster."""
+
+    deployment: str
+    system: str
+    name: str
+    owner: str
+    node: str
+
+
+def missing_members(database: Database) -> list[MissingMember]:
+    """Return the members of reporting clusters that have sent no report."""
     query = """
-        SELECT o.deployment, s.id, s.name, s.owner, m.name FROM sources o
+        SELECT o.deployment, s.id AS system, s.name, s.owner, m.name AS node FROM sources o
         JOIN answers a ON a.tenant = o.tenant AND a.source = o.id
         JOIN systems s ON s.tenant = a.tenant AND s.answer = a.id
         JOIN system_names m ON m.tenant = s.tenant AND m.system = s.id AND m.kind = ?
         WHERE o.tenant = 'local' AND o.deployment IN (SELECT deployment FROM node_reports WHERE tenant = 'local')
         AND NOT EXISTS (SELECT 1 FROM node_reports n WHERE n.tenant = o.tenant AND n.deployment = o.deployment AND n.node = m.name)
         ORDER BY 1, 5"""
-    return [tuple(row) for row in database.rows(query, NODE)]
+    return database.records(MissingMember, query, NODE)

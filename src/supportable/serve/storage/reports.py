@@ -25,6 +25,16 @@ class StoredReport(NamedTuple):
     overdue: bool = False
 
 
+class SilentNode(NamedTuple):
+    """A node with the time of its last report, and the id, `name` and `owner` of its deployment."""
+
+    node: str
+    heard_at: str
+    deployment: str
+    name: str
+    owner: str
+
+
 def of_deployment(database: Database, deployment: str) -> dict[str, StoredReport]:
     """Return the reports of a deployment by node."""
     rows = database.rows(f"{_SELECT} WHERE tenant = 'local' AND deployment = ? ORDER BY node", deployment)
@@ -65,6 +75,15 @@ def move(database: Database, nodes: Iterable[str], *, of: str, to: str) -> None:
 def move_tokens(database: Database, *, of: str, to: str) -> None:
     """Make the nodes that report to one deployment report to another."""
     database.write("UPDATE keys SET deployment = ? WHERE tenant = 'local' AND deployment = ?", to, of)
+
+
+def list_silent(database: Database, *, since: str) -> list[SilentNode]:
+    """Return the nodes whose last report arrived before a time."""
+    query = """
+        SELECT n.deployment, d.name, d.owner, n.node, n.heard_at FROM node_reports n
+        JOIN deployments d ON d.tenant = n.tenant AND d.id = n.deployment
+        WHERE n.tenant = 'local' AND n.heard_at < ? ORDER BY d.id, n.node"""
+    return database.records(SilentNode, query, since)
 
 
 def list_wrongly_marked(database: Database, heard_before: str) -> list[str]:

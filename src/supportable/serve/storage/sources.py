@@ -10,7 +10,7 @@ is empty for at once. Until that date they are moved on to each new day without 
 """
 
 import json
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from datetime import timedelta
 from hashlib import sha256
 from pathlib import Path
@@ -18,7 +18,7 @@ from typing import NamedTuple
 
 from supportable.serve import clock
 from supportable.serve.refusals import not_found
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 
 _PARTIAL, _SKIPPED_ENDS = "partial", "skipped_ends"
 CHANGES_RETENTION = timedelta(days=400)
@@ -89,14 +89,48 @@ class StoredDeployment(NamedTuple):
     known: str
 
 
-def load_deployment(database: Database, name: str) -> StoredDeployment:
-    """Return a deployment by its id."""
+class StepOrigin(NamedTuple):
+    """`how` a step in a deployment's history came about, such as `reported`, and the person or node that took it."""
+
+    how: str
+    person: str
+
+
+class LastExport(NamedTuple):
+    """When the export of the fleet with this `id` arrived, and what it `looks` like, as JSON."""
+
+    id: str
+    at: str
+    looks: str
+
+
+class SystemOfSource(NamedTuple):
+    """`summary` is the system's answer as JSON."""
+
+    name: str
+    owner: str
+    summary: str
+
+
+def find_deployment(database: Database, name: str) -> StoredDeployment | None:
+    """Return a deployment by its id, if it exists."""
     query = """
         SELECT d.name, d.owner, r.digest, r.known FROM deployments d
         JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number WHERE d.tenant = 'local' AND d.id = ?"""
-    if (row := database.row(query, name)) is None:
+    return next(iter(database.records(StoredDeployment, query, name)), None)
+
+
+def load_deployment(database: Database, name: str) -> StoredDeployment:
+    """Return a deployment by its id, or refuse the request."""
+    if (stored := find_deployment(database, name)) is None:
         raise not_found("deployment")
-    return StoredDeployment(*row)
+    return stored
+
+
+def last_step(database: Database, deployment: str) -> StepOrigin:
+    """Return the origin of the latest step of a deployment."""
+    query = "SELECT how, person FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC LIMIT 1"
+    return database.records(StepOrigin, query, deployment)[0]
 
 
 def set_owner(database: Database, name: str, owner: str) -> None:
@@ -117,6 +151,26 @@ def load_fleets(database: Database, address: Path | str) -> list[StoredFleet]:
         export_name, _ = files_by_role["export"]
         stored.append(StoredFleet(address, name, export_name, tuple(files_by_role.values()), mapping))
     return stored
+
+
+def fleet_name(database: Database, fleet: str) -> str | None:
+    """Return the name of a fleet, `None` if it does not exist."""
+    row = database.row("SELECT name FROM fleets WHERE tenant = 'local' AND id = ?", fleet)
+    return row["name"] if row else None
+
+
+def list_exports(database: Database, *, before: str) -> list[LastExport]:
+    """Return the last export of each fleet that has had none since a time."""
+    return database.records(LastExport, "SELECT id, at, looks FROM fleets WHERE tenant = 'local' AND at < ? ORDER BY id", before)
+
+
+def each_listed_system(database: Database, source: AnswerSource) -> Iterator[SystemOfSource]:
+    """Yield the systems of a source, except those that are joined into a deployment."""
+    query = """
+        SELECT s.name, s.owner, a.summary FROM answers a CROSS JOIN systems s
+        WHERE a.tenant = 'local' AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id
+        AND NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = s.tenant AND j.system = s.id)"""
+    return (from_row(SystemOfSource, row) for row in database.each(query, source.id))
 
 
 def basis_of(database: Database, source: AnswerSource) -> AnswerBasis | None:
