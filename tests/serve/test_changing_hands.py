@@ -87,7 +87,9 @@ def test_the_old_owners_token_makes_no_copy_unnoticed(console, decision):
     assert "possible duplicate" not in console.page("/")
     new_mails(console)
 
-    copy = console.get(f"/deployments/{enrol(console, 'Web', 'web1', minute=1)['deployment']}")
+    enrol(console, "Web", "web1", minute=1)
+    (copy_id,) = {item["id"] for item in console.get("/deployments")["items"]} - {real["id"]}
+    copy = console.get(f"/deployments/{copy_id}")
 
     assert [(target, "two owners" in subject) for target, subject in new_mails(console)] == [("all", True)]
     assert "1 possible duplicate" in console.page("/")
@@ -96,6 +98,32 @@ def test_the_old_owners_token_makes_no_copy_unnoticed(console, decision):
         console.send("PATCH", f"/deployments/{copy['id']}", json={"owner": "Shop"})
     console.post(f"/systems/{real['system']}/{decision}", other=copy["system"])
     assert "possible duplicate" not in console.page("/") and "No two systems" in console.page("/duplicates")
+
+
+@pytest.mark.parametrize("taken", ["by a report", "by an upload"])
+def test_a_node_is_told_the_same_whether_or_not_another_owner_has_its_system(console, taken):
+    """When it enrols, reports, or is refused because its name is in use. The collectors print only what is in these replies."""
+
+    def hear_replies():
+        enrolled = enrol(console, "Web", "web1")
+        report = console.send("POST", "/api/v1/reports", token=enrolled.pop("token"), content=bundle("web1", NODES, minute=1))
+        again = console.token("enrol", owner="Web")
+        return (
+            enrolled,
+            report,
+            console.send("POST", "/api/v1/enrolments", token=again, content=bundle("web1", NODES, minute=2), status=409),
+        )
+
+    alone = hear_replies()
+    (system,) = console.get("/deployments")["items"]
+    console.send("DELETE", f"/deployments/{system['id']}")
+    if taken == "by a report":
+        enrol(console, "Shop", "web1")
+    else:
+        upload(console, system["name"], FIXED, "Shop")
+
+    assert hear_replies() == alone
+    assert len(console.get("/deployments")["items"]) == 2
 
 
 def test_a_system_says_which_nodes_are_cut_off(console):

@@ -8,7 +8,7 @@ import time_machine
 
 from console_in_process import console_in_process
 from running_console import DAY
-from team_server import RHEL, bundle_of
+from team_server import RHEL, bundle_of, filed_under
 
 HEADER = ("Owner", "Cluster", "Server", "Operating system", "Cluster software", "Application", "Hypervisor")
 
@@ -40,10 +40,11 @@ class Site:
         self.time.shift(timedelta(minutes=1))
         self.sent[node] = data = node_bundle(node, cluster, members.split(), fencing)
         if node in self.tokens:
-            return self.console.send("POST", "/api/v1/reports", token=self.tokens[node], content=data, may_conflict=True).get("deployment")
-        receipt = self.console.send("POST", "/api/v1/enrolments", token=self.console.token("enrol", owner=owner), content=data)
-        self.tokens[node] = receipt["token"]
-        return receipt["deployment"]
+            receipt = self.console.send("POST", "/api/v1/reports", token=self.tokens[node], content=data, may_conflict=True)
+        else:
+            receipt = self.console.send("POST", "/api/v1/enrolments", token=self.console.token("enrol", owner=owner), content=data)
+            self.tokens[node] = receipt["token"]
+        return filed_under(self.console.address, data) if "result" in receipt else None
 
     def all_report(self, cluster, members, **more):
         return [self.report(node, cluster, members, **more) for node in members.split()]

@@ -13,6 +13,7 @@ from pathlib import Path
 import httpx
 
 from running_console import DAY, database_for, serve
+from supportable.serve.storage.database import open_database
 
 HOST = "supportable.example.com"
 SECRET = "a secret of the proxy, long enough to count"
@@ -54,6 +55,13 @@ def bundle_of(node: str, files: dict[str, str], when: datetime, denied: tuple[st
         for name, text in {"MANIFEST.json": json.dumps(manifest), **files}.items():
             archive.writestr(zipfile.ZipInfo(f"{node}/{name}"), text)
     return packed.getvalue()
+
+
+def filed_under(address: Path | str, sent: bytes) -> str:
+    """The id of the one deployment that has a bundle as a node's last report. The receipt does not tell."""
+    with open_database(address) as database:
+        (row,) = database.rows("SELECT deployment FROM node_reports WHERE digest = ?", sha256(sent).hexdigest())
+    return row["deployment"]
 
 
 class Server:

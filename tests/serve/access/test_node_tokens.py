@@ -8,7 +8,7 @@ import pytest
 
 from mail_server import MailServer, eventually
 from running_console import REUSE_WORKERS
-from team_server import ACCESS, Server, bundle, token_of, until_judged
+from team_server import ACCESS, Server, bundle, filed_under, token_of, until_judged
 
 pytestmark = pytest.mark.system("long sessions with a team server")
 
@@ -33,11 +33,17 @@ def post(team, token, data):
     return team.client(authorization=f"Bearer {token}").post(path, content=data)
 
 
+def file_report(team, token, data):
+    """Send a bundle, and return the deployment that has got it."""
+    post(team, token, data).raise_for_status()
+    return filed_under(team.database, data)
+
+
 def enrol(team, person, nodes, **scope):
     """Enrol the nodes of a cluster, and return its deployment and their tokens."""
     token = token_of(person, "enrol", **scope)
     receipts = [post(team, token, bundle(node, nodes)).raise_for_status().json() for node in nodes]
-    return receipts[0]["deployment"], [receipt["token"] for receipt in receipts]
+    return filed_under(team.database, bundle(nodes[0], nodes)), [receipt["token"] for receipt in receipts]
 
 
 def id_of(token):
@@ -77,10 +83,9 @@ def test_a_system_with_a_new_owner_keeps_its_nodes(team):
 
     enrolment, rebuilt = token_of(team.zoe, "enrol"), bundle("duo1", nodes, minute=2)
     taken = post(team, enrolment, rebuilt)
-    name = re.search("“.*”", taken.json()["hint"])[0]
     revoked = team.zoe.post("/access/revoke", data={"token": id_of(tokens[0])}, follow_redirects=True)
-    assert taken.status_code == 409 and f"Revoked the token {name}." in revoked.text
-    assert post(team, enrolment, rebuilt).json()["deployment"] == duo
+    assert taken.status_code == 409 and f"Revoked the token “duo1 of {duo}”." in revoked.text
+    assert file_report(team, enrolment, rebuilt) == duo
 
     team.ada.post("/access/people", data={"name": "ida"})
     assert [post(team, token, bundle("duo2", nodes, minute=3)).status_code for token in tokens] == [401, 200]
@@ -126,9 +131,9 @@ def test_every_kind_of_token_follows_every_change_of_owner(team, change):
     assert described(team, deployment)["name"] == f"RHEL 9 on {node}"
     tokens = (early, enrolled, token_of(ida, "send", deployment=deployment))
     now_at = change(team, deployment)
-    replies = [post(team, token, bundle(node, (node,), minute=minute)) for minute, token in enumerate(tokens, 1)]
+    filed = [file_report(team, token, bundle(node, (node,), minute=minute)) for minute, token in enumerate(tokens, 1)]
 
-    assert [reply.json().get("deployment") for reply in replies] == [now_at] * 3
+    assert filed == [now_at] * 3
     assert described(team, now_at)["owner"] != "Contoso" and not any(id_of(token) in ida.get("/access").text for token in tokens)
 
 
@@ -140,10 +145,10 @@ def test_nodes_go_on_reporting_when_an_export_renames_their_team(team):
     deployment, (token,) = enrol(team, team.person("ida", "contoso-engineers"), ("row1",))
     team.api.patch(f"{API}/fleets/cmdb", files={"export": ("cmdb.csv", export.format("Zeta"))}).raise_for_status()
     until_judged(team.api)
-    assert post(team, token, bundle("row1", ("row1",), minute=1)).json()["deployment"] == deployment
+    assert file_report(team, token, bundle("row1", ("row1",), minute=1)) == deployment
     set_owner(team, deployment, "Zeta")
 
-    assert post(team, token, bundle("row1", ("row1",), minute=2)).json()["deployment"] == deployment
+    assert file_report(team, token, bundle("row1", ("row1",), minute=2)) == deployment
     sources = f"{API}/systems/{described(team, deployment)['system']}/sources"
     eventually(lambda: {source["kind"] for source in team.api.get(sources).json()["sources"]} == {"report", "export"})
 
@@ -163,7 +168,7 @@ def test_tokens_that_followed_their_system_reach_no_other(team):
     assert [reply.status_code for reply in replies] == [409, 409] and described(team, other)["reading"] == before
     assert team.client(authorization=f"Bearer {tokens[0]}").get(f"{API}/deployments/{deployment}").status_code == 403
     post(team, member, bundle("own1", together, minute=3, more=new)).raise_for_status()
-    assert post(team, tokens[0], bundle("in1", together, minute=4, more=new)).json()["deployment"] == other
+    assert file_report(team, tokens[0], bundle("in1", together, minute=4, more=new)) == other
 
 
 @pytest.mark.parametrize("groups", [(), ("contoso-viewers",), ("zeta-engineers",)], ids=["none", "viewer", "other owner"])
@@ -224,7 +229,7 @@ def test_revoke_all_says_what_will_stop_and_can_keep_the_nodes(team, choice, com
         (tmp_path / "bundle.zip").write_bytes(later)
         said = command("collect", "--send", team.address, "--bundle", tmp_path / "bundle.zip", SUPPORTABLE_TOKEN=tokens[0]).stderr
         assert "enrol the node again" in said and "/etc/supportable/token" in said and "Authorization" not in said
-        assert post(team, token_of(colleague, "enrol"), later).json()["deployment"] == deployment
+        assert file_report(team, token_of(colleague, "enrol"), later) == deployment
 
 
 def test_reloading_the_page_of_a_new_token_creates_no_second_one(team):
@@ -241,4 +246,5 @@ def test_a_second_token_for_a_name_that_another_owner_has_works_too(team):
     ida = team.person("ida", "contoso-engineers")
     replies = [post(team, token_of(ida, "send", deployment="taken"), bundle(node, ("t1", "t2"))) for node in ("t1", "t2")]
 
-    assert [reply.json().get("deployment") for reply in replies] == ["taken-contoso"] * 2
+    assert [reply.json().get("deployment") for reply in replies] == ["taken"] * 2
+    assert {filed_under(team.database, bundle(node, ("t1", "t2"))) for node in ("t1", "t2")} == {"taken-contoso"}

@@ -17,7 +17,7 @@ from supportable.serve.access.roles import Requester
 from supportable.serve.running.application import ROUTES
 from supportable.serve.storage import keys
 from supportable.serve.storage.database import open_database
-from team_server import ACCESS, Server, bundle, call_tool, token_of, until_judged
+from team_server import ACCESS, Server, bundle, call_tool, filed_under, token_of, until_judged
 
 pytestmark = pytest.mark.system("tries every route with every role")
 
@@ -200,9 +200,10 @@ def test_request_bodies_cannot_refer_to_another_owners_resources(team):
 
     twin = api.post(f"{API}/deployments", data={"name": "zeta app"}, files=[("files", file) for file in MAIL]).json()
     node = team.server.program(team.limited.pages, "send", deployment="zeta web")
-    reported = node.post("/api/v1/reports", content=bundle("zeta1", ("zeta1", "zeta2"), minute=5)).json()
+    sent = bundle("zeta1", ("zeta1", "zeta2"), minute=5)
+    reported = node.post("/api/v1/reports", content=sent).json()
     assert (twin["name"], twin["owner"], twin["looks_like"]) == ("zeta app (Contoso)", "Contoso", [])
-    assert reported["deployment"] == "zeta-web-contoso"
+    assert (reported["deployment"], filed_under(team.server.database, sent)) == ("zeta-web", "zeta-web-contoso")
 
 
 def test_joining_neither_reveals_nor_changes_another_owners_system(team):
@@ -214,7 +215,8 @@ def test_joining_neither_reveals_nor_changes_another_owners_system(team):
         secret = keys.make_token(database, Requester("operator", "send"), name="enrol", days=30, scope=keys.TokenScope("Contoso"))
         database.commit()
     enrolled = team.server.client(authorization=f"Bearer {secret}")
-    assert enrolled.post("/api/v1/reports", content=bundle(nodes[0], nodes)).json()["deployment"] == upload["id"]
+    enrolled.post("/api/v1/reports", content=bundle(nodes[0], nodes)).raise_for_status()
+    assert filed_under(team.server.database, bundle(nodes[0], nodes)) == upload["id"]
 
     own = f"/systems/{upload['system']}"
     for operation in ("join", "split"):

@@ -11,6 +11,7 @@ from prerequisites import POSTGRESQL
 from running_console import DAY
 from supportable.serve.storage.backup import restore_backup
 from supportable.serve.storage.folder import Folder
+from team_server import filed_under
 
 pytestmark = pytest.mark.system("long sessions with a console")
 
@@ -181,5 +182,7 @@ def test_released_data_opens_whole_and_its_nodes_go_on_reporting(tmp_path, reque
     restore_backup(Path(__file__).parents[2] / "stored/a02f2cf6/console.zip", Folder(tmp_path / "data", url=url))
     with time_machine.travel(f"{DAY}T23:00:00Z"), console_in_process(tmp_path / "data", url=url) as console:
         token = console.token("send", deployment="reported", node="r1")
-        assert console.report(token, node_bundle("r1", "", ["r1", "r2"]))["deployment"] == "reported"
+        sent = node_bundle("r1", "", ["r1", "r2"])
+        console.report(token, sent)
+        assert filed_under(console.address, sent) == "reported"
         assert [console.get(f"/systems/{system['id']}/sources")["lost_at"] for system in console.systems()] == [None] * 9

@@ -9,7 +9,7 @@ from console_in_process import advisor, console_in_process
 from running_console import DAY, FENCING_OFF
 from supportable.evidence.exported_values import values_from
 from supportable.evidence.read import read_files
-from team_server import bundle
+from team_server import bundle, filed_under
 
 HEADER = "Customer,Cluster,Server,Operating system,Cluster software,Application,Hypervisor\n"
 NODES = ("fs1", "fs2")
@@ -105,7 +105,9 @@ def test_nodes_that_disagree_give_the_answer_of_check(console):
     answers = []
     for minute in (0, 1):
         bundles = {node: bundle(node, NODES, fencing=node == "fs1", minute=minute, more=named) for node in NODES}
-        answers += [console.get(f"/deployments/{console.report(token, data)['deployment']}") for data in bundles.values()]
+        for data in bundles.values():
+            console.report(token, data)
+            answers.append(console.get(f"/deployments/{filed_under(console.address, data)}"))
     together = read_files(bundles)
 
     assert {answer["id"] for answer in answers} == {"fs"} and [answer["reading"] for answer in answers[1:]] == [3, 3, 3]
@@ -138,7 +140,9 @@ def test_two_deployments_are_joined_only_on_request_and_keep_their_ids(console):
     whole = console.get("/deployments/reporting")
     assert (list(statuses(console)), whole["id"]) == (["file server"], upload["id"])
     assert "Sources disagree" in str(whole["answer"]["questions"])
-    assert console.report(token, bundle("fs1", NODES, minute=1))["deployment"] == upload["id"]
+    later = bundle("fs1", NODES, minute=1)
+    console.report(token, later)
+    assert filed_under(console.address, later) == upload["id"]
 
     console.post(f"/systems/{upload['system']}/split", other=reporting["system"])
     assert statuses(console) == before

@@ -22,7 +22,7 @@ from supportable.evidence.exported_values import values_from
 from supportable.evidence.read import read_files
 from supportable.serve.notify.settings import SILENT_AFTER_HOURS
 from supportable.serve.storage.summaries import STATUSES, listed_status
-from team_server import bundle_of
+from team_server import bundle_of, filed_under
 
 pytestmark = pytest.mark.system("long sessions with a console")
 
@@ -136,7 +136,9 @@ class Sources(RuleBasedStateMachine):
         self.time.shift(timedelta(minutes=1))
         facts = facts_of(fencing, {node: release})
         files = {"os-release": f'ID="rhel"\nVERSION_ID="{release}"\n', "cluster.yaml": deployment_file(facts_of(fencing, {}))}
-        deployment = self.console.report(self.tokens[owner], bundle_of(node, files, datetime.now(UTC)))["deployment"]
+        sent = bundle_of(node, files, datetime.now(UTC))
+        self.console.report(self.tokens[owner], sent)
+        deployment = filed_under(self.console.address, sent)
         self.reports[owner, node] = (facts, datetime.now(UTC))
         self.replaced.setdefault(deployment, {}).update(self.give_way(deployment, facts))
         self.check()

@@ -99,10 +99,10 @@ def test_a_node_never_changes_another_cluster_or_another_owners_system(team):
     wrong_token = post(team, second["token"], broken)
     copied_token = post(team, first["token"], bundle("d2", ("d1", "d2"), fencing=False, minute=1))
     same_name = post(team, token_of(team.pages, "enrol", owner="Ours"), broken)
-    other_owner = post(team, token_of(team.pages, "enrol", owner="Theirs"), broken).raise_for_status().json()
+    post(team, token_of(team.pages, "enrol", owner="Theirs"), broken).raise_for_status()
 
     assert [reply.status_code for reply in (wrong_token, copied_token, same_name)] == [409, 409, 409]
-    assert "already enrolled" in same_name.json()["detail"] and other_owner["deployment"] != first["deployment"]
+    assert "already enrolled" in same_name.json()["detail"] and len(systems(team, "Theirs")) == 1
     assert [readings(team, receipt["deployment"]) for receipt in (first, second)] == before
 
 

@@ -1,6 +1,6 @@
 """Sends a bundle (the archive of evidence from one node) to a team server, for `supportable collect --send`.
 
-The server replies with a receipt: the `deployment` (cluster) and `node` that it filed the bundle under, and one of the `RESULTS`.
+The server replies with a receipt: a name for the `deployment` (cluster), the `node`, and one of the `RESULTS`.
 Only the standard library is used, because this runs on every node.
 """
 

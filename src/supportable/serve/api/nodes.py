@@ -14,13 +14,13 @@ from supportable.serve.web.calls import API, Call, Route
 def send_report(call: Call) -> Response:
     """Send a node's bundle from `supportable collect` as the body. The token selects the deployment. No answer is returned."""
     receipt = enrolment.report(call)
-    return reply({"deployment": receipt.deployment, "node": receipt.node, "result": receipt.result})
+    return reply({"deployment": receipt.label, "node": receipt.node, "result": receipt.result})
 
 
 def enrol_node(call: Call) -> Response:
     """Send a node's first bundle as the body, with an enrolment token. The server finds its cluster, and returns the node's own token."""
     receipt, token = enrolment.enrol(call)
-    return reply({"deployment": receipt.deployment, "node": receipt.node, "result": receipt.result, "token": token})
+    return reply({"deployment": receipt.label, "node": receipt.node, "result": receipt.result, "token": token})
 
 
 def list_nodes(call: Call) -> Response:

@@ -584,14 +584,14 @@ Receipt:
   type: object
   required: [deployment, node, result]
   properties:
-    deployment: *text
+    deployment: &label {type: string, description: "What the token was made for, or else a name from the bundle. It need not be the deployment's id."}
     node: *text
     result: &result {enum: [changed, unchanged, outdated], description: "`outdated`: the node has already sent a newer bundle, so this one was ignored."}
 Enrolment:
   type: object
   required: [deployment, node, result, token]
   properties:
-    deployment: *text
+    deployment: *label
     node: *text
     result: *result
     token: {type: string, description: "The node's token for its further reports. It is shown only once, and each report renews it."}

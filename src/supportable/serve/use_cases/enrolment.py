@@ -31,10 +31,10 @@ def enrol(call: Call) -> tuple[ReportReceipt, str]:
         # The same bundle again means that the reply was lost.
         if is_in_use and earlier.scope.bundle != scope.bundle:
             hint = (
-                f"if this machine replaces it, revoke the token “{earlier.name}” on the Account page, or wait until it has not reported for"
+                f"if this machine replaces it, revoke that node's token on the Account page, or wait until it has not reported for"
                 f" {RESERVED_FOR.days} days; another cluster with the same names needs a token that may `send` for a deployment of its own"
             )
-            raise Refusal(409, f"a node named {receipt.node} is already enrolled in the deployment {receipt.deployment}", hint)
+            raise Refusal(409, f"a node named {receipt.node} is already enrolled in the deployment {receipt.label}", hint)
         keys.revoke(call.database, earlier)
     name = f"{receipt.node} of {receipt.deployment}"
     token = keys.make_token(call.database, call.who._replace(may="send"), name=name, days=keys.NODE_TOKEN_LASTS.days, scope=scope)

@@ -16,6 +16,7 @@ from functools import partial
 from typing import NamedTuple
 
 from supportable.facts.item_names import host_key
+from supportable.formatting.words import id_from_name
 from supportable.serve import clock
 from supportable.serve.access import tokens, visibility
 from supportable.serve.identifying.identity import identity_of, node_names, propose_deployment_name
@@ -43,9 +44,13 @@ BUNDLE_MAX = 64 * MB
 
 
 class ReportReceipt(NamedTuple):
-    """`result` is `changed`, `unchanged`, or `outdated` for a bundle that is older than the node's last report or upload."""
+    """`result` is `changed`, `unchanged`, or `outdated` for a bundle that is older than the node's last report or upload.
+
+    The node is told the `label`, never the id in `deployment`: an id such as `lab-2` shows that another owner has a `lab`.
+    """
 
     deployment: str
+    label: str
     node: str
     result: str
 
@@ -68,20 +73,28 @@ def receive(call: Call) -> ReportReceipt:
         hint = "if this machine was cloned or renamed, replace its token with an enrolment token; if its cluster is stopped, start that"
         raise WrongNode(node, f"this token belongs to the node {token.scope.node}, but the bundle is from {node}", hint)
     before = _deployment_for(call, token.scope, node, sent)
+    label = _label_for(token.scope, before, sent)
     last = reports.of_deployment(call.database, before.id).get(node)
     # A clock that runs ahead must not make all later reports look outdated.
     report = StoredReport(node, clock.now(), min(collected_at, clock.now()), upload.digest, text)
     if last is not None and (last.digest == report.digest or report.collected_at < last.collected_at):
-        return ReportReceipt(before.id, node, "unchanged" if last.digest == report.digest else "outdated")
+        return ReportReceipt(before.id, label, node, "unchanged" if last.digest == report.digest else "outdated")
     if not any(record.use.is_current for record in current_facts_of_report(report, before.known).collected):
-        return ReportReceipt(before.id, node, "outdated")
+        return ReportReceipt(before.id, label, node, "outdated")
     if token.scope.new_deployment and not token.scope.deployment:
         keys.bind_tokens(call.database, token.scope, before.id)
     placement = _decide_placement(call, token, before, report, sent)
     stored = _store_or_move(call, token, before, report, placement)
     _accept_confirmed_moves(call, deployments.owner_of(call, stored.id))
     is_changed = not before.number or changes_between(before.known, stored.known)
-    return ReportReceipt(stored.id, node, "changed" if is_changed else "unchanged")
+    return ReportReceipt(stored.id, label, node, "changed" if is_changed else "unchanged")
+
+
+def _label_for(scope: keys.TokenScope, stored: SavedDeployment, sent: StoredEvidence) -> str:
+    """Return what a receipt calls the deployment: what the token was made for, or else what the bundle itself shows."""
+    if scope.deployment and not (scope.node or scope.new_deployment):
+        return stored.id
+    return id_from_name(scope.new_deployment or propose_deployment_name(sent.reading.deployment)) or "deployment"
 
 
 def _deployment_for(call: Call, scope: keys.TokenScope, node: str, sent: StoredEvidence) -> SavedDeployment:

@@ -63,7 +63,9 @@ def explain_and_record(call: Call, refusal: Refusal) -> Refusal:
     if token is None or not token.scope.deployment:
         return refusal
     if not tokens.can_report(call.database, call.console.settings, token):
-        reason = f"the token “{token.name}” belongs to {token.person}, whose role no longer covers this system"
+        # The name of a node's own token has the id of its deployment, which the node is not told.
+        which = f"of {token.scope.node}" if token.scope.node else f"“{token.name}”"
+        reason = f"the token {which} belongs to {token.person}, whose role no longer covers this system"
         refusal = Refusal(403, f"{reason}; revoke it on the Account page, and enrol the node again", NEW_TOKEN_HINT)
     _record(call, token, refusal)
     return refusal
