@@ -70,16 +70,16 @@ def is_simple_csv(path: Path) -> bool:
 
     It may trip over invalid bytes, mixed line endings or a line with an odd number of quotes.
     """
-    ends_in_crlf = set()
+    line_ends = crlf_ends = 0
     with open_bytes(path) as file:
-        for line in file:
-            if line.count(_QUOTE) & 1 or b"\r" in line[:-2]:
+        while block := file.read(1 << 20) + file.readline():
+            if _QUOTE in block and any(line.count(_QUOTE) & 1 for line in block.split(b"\n")):
                 return False
-            if not line.isascii() and REPLACEMENT in line.decode(errors="replace"):
+            if block.count(b"\r") != block.count(b"\r\n") or REPLACEMENT in block.decode(errors="replace"):
                 return False
-            if line.endswith(b"\n"):
-                ends_in_crlf.add(line[-2:] == b"\r\n")
-    return len(ends_in_crlf) < 2
+            line_ends += block.count(b"\n")
+            crlf_ends += block.count(b"\r\n")
+    return crlf_ends in (0, line_ends)
 
 
 def read_records(path: Path, encoding: Encoding, delimiter: str | None, columns: int | None) -> Iterator[TableRecord]:

@@ -114,7 +114,8 @@ def mark_programs(profiles: Sequence[ColumnProfile], programs: ProgramColumn, ro
     details = tool_list.details if tool_list else ()
     marked = []
     for profile in profiles:
-        describes_programs = profile.name in details or (bool(profile.values) and differs_on_machines(profile.name, programs.host, rows))
+        may_differ = profile.distinct_count > 1 and profile.name != programs.host
+        describes_programs = profile.name in details or (may_differ and differs_on_machines(profile.name, programs.host, rows))
         profile = profile._replace(lists_installed=profile.name == programs.name, has_programs=profile.name == programs.host)
         marked.append(profile._replace(describes_programs=describes_programs))
     return marked

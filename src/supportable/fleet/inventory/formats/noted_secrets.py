@@ -293,7 +293,8 @@ def _find_labels(texts: Any) -> Any:
 
 
 def _match_rows(texts: Any, pattern: str) -> Any:
-    return pc.match_substring_regex(texts, pattern, ignore_case=True).to_numpy(zero_copy_only=False)
+    distinct = texts.dictionary_encode()
+    return pc.match_substring_regex(distinct.dictionary, pattern, ignore_case=True).take(distinct.indices).to_numpy(zero_copy_only=False)
 
 
 def _select_rows(texts: Any, test: Callable[[str], object], rows: Any) -> Any:

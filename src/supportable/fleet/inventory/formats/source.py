@@ -2,7 +2,7 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Iterator, Sequence
-from itertools import count
+from itertools import count, repeat
 from typing import Any
 
 from supportable.errors import Place
@@ -49,10 +49,10 @@ class RowSource(ABC):
 def read_rows(source: RowSource, names: Sequence[str]) -> Iterator[dict[str, str | None]]:
     """Yield the rows of a source as texts. A cell is `None` if it is empty, holds no text, or the source lacks its column."""
     present = [name for name in names if name in source.columns()]
-    empty_row = dict.fromkeys(names)
     for batch in source.batches(present, {}, InventoryTally()) if present else ():
-        columns = [texts_if_any(column).to_pylist() for column in batch.columns]
-        yield from (empty_row | dict(zip(present, row, strict=True)) for row in zip(*columns, strict=True))
+        cells = {name: texts_if_any(column).to_pylist() for name, column in zip(present, batch.columns, strict=True)}
+        columns = [cells.get(name) or [None] * batch.num_rows for name in names]
+        yield from map(dict, map(zip, repeat(names), zip(*columns, strict=True)))
 
 
 def make_text_batch(rows: Sequence[Sequence[str | None]], names: Sequence[str]) -> Any:

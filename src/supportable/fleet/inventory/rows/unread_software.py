@@ -35,7 +35,7 @@ def has_unread_list(name: str, texts: Any, mapped: Column | None) -> bool:
         patterns += [f"^{_OBJECTS}", _UNSEPARATED]
     elif any(re.fullmatch(header, spelling) for spelling in header_spellings(name)):
         patterns += [f"^{_OBJECTS}", _LIST]
-    return bool(pc.match_substring_regex(texts, f"(?is){'|'.join(patterns)}").true_count)
+    return bool(pc.match_substring_regex(texts.unique(), f"(?is){'|'.join(patterns)}").true_count)
 
 
 def list_unread_columns(inventory: Inventory, mapping: InventoryMapping, *, repeats_machines: bool) -> Iterator[str]:
