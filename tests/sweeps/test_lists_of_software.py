@@ -217,11 +217,16 @@ def make_usual_cells(machine: Machine, entry: Entry) -> list[str]:
 
 
 def make_defender_cells(_: Machine, entry: Entry) -> list[str]:
+    return ["WindowsServer2022", *entry.in_defender.split(), entry.version]
+
+
+def make_padded_defender_cells(machine: Machine, entry: Entry) -> list[str]:
     """A version has four numbers, as in Microsoft's sample of the export."""
     numbers = [*re.findall("[0-9]+", entry.version), "0", "0", "0"]
-    return ["WindowsServer2022", *entry.in_defender.split(), entry.version and ".".join(numbers[:4])]
+    return make_defender_cells(machine, entry._replace(version=entry.version and ".".join(numbers[:4])))
 
 
+DEFENDER = "DeviceName,OSPlatform,SoftwareVendor,SoftwareName,SoftwareVersion"
 EXPORTS = {
     "GLPI 10": ((*LINUX, WINDOWS), write_glpi("<br>")),
     "GLPI 11": ((*LINUX, WINDOWS), write_glpi("\n")),
@@ -244,7 +249,8 @@ EXPORTS = {
         (WINDOWS,),
         write_rows("hostname,os,name,version,publisher,install_location", lambda machine, entry: [*make_usual_cells(machine, entry), ""]),
     ),
-    "Defender": ((WINDOWS,), write_rows("DeviceName,OSPlatform,SoftwareVendor,SoftwareName,SoftwareVersion", make_defender_cells)),
+    "Defender": ((WINDOWS,), write_rows(DEFENDER, make_defender_cells)),
+    "Defender, padded": ((WINDOWS,), write_rows(DEFENDER, make_padded_defender_cells)),
     "Intune": (
         (WINDOWS,),
         write_rows("DeviceName,OSDescription,ApplicationName,ApplicationVersion,ApplicationPublisher", make_usual_cells),

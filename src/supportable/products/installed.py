@@ -26,7 +26,10 @@ from supportable.program_dates.records import Origin
 def read_installed(entry: Program, publisher: str | None) -> EntryReading | None:
     """Return the release with end dates that an entry is, or may be. The version of a package includes its release."""
     if _is_undated_package(entry):
-        return None
+        # Defender calls the `12.22-1` of PostgreSQL's installer `postgresql`. The package of that client has its builder's mark.
+        version, _, release = entry.version.partition("-")
+        is_server = release.isdigit() and read_application(f"{entry.name} {version}")
+        return read_entry(entry._replace(version=version)) if is_server else None
     reading = read_entry(entry)
     if reading is None or not reading.is_sure or not publisher:
         return reading

@@ -45,6 +45,8 @@ _INFRASTRUCTURE_CODE = (
     ("a Bicep file", r"(?m)^(?:(?:resource|module) \w+ '[^'\n]{3,200}' (?:existing )?=|param \w+ (?:string|int|bool|object|array)\b)"),
     ("an Azure Resource Manager template", r'"\$schema"\s*:\s*"[^"]{0,200}/\w{0,30}[dD]eployment(?:Template|Parameters)\.json'),
     ("a CloudFormation template", r"""AWSTemplateFormatVersion["']?\s*:|\bType["']?\s*:\s*["']?AWS::\w+::\w"""),
+    ("a Kubernetes manifest or a Helm chart", r"(?m)^apiVersion: "),
+    ("a list of Ansible's requirements", r"(?m)^(?:collections|roles):\s+- (?:name|src): "),
     (
         "an Ansible playbook or role",
         r"(?m)^(?:- |  )(?:hosts|import_playbook|(?:include|import)_(?:tasks|role)|(?:ansible|community)\.\w+\.\w+):|^galaxy_info:"
