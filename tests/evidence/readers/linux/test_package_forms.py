@@ -173,6 +173,8 @@ def test_an_unread_list_hides_no_end():
     "text",
     [
         "Device  tps  kB_read/s\nsda  1.23  4.56\nsdb  0.01  2.00\nsdc  3.40  9.10\n",
+        "collections:\n  - name: community.general\n    version: 9.2.0\n  - name: ansible.posix\n    version: 1.5.4\n",
+        "apiVersion: v2\nname: shop\nversion: 1.2.0\ndependencies:\n  - name: redis\n    version: 19.0.1\n",
         "eth0  198.51.100.1\neth1  198.51.100.2\neth2  198.51.100.3\n",
         "root  9.8G  1.2G  13% /\nhome  1.5T  1.1T  80% /home\nboot  1.0G  0.2G  20% /boot\n",
         "".join(f"2026-01-01 10:00:0{number} status installed lib{number}:amd64 1.{number}-1\n" for number in range(10)) * 2,

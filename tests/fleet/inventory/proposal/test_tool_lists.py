@@ -212,3 +212,12 @@ def test_any_document_of_a_tool_is_read_or_refused(tmp_path, hardware, softwares
     for document in ({"deviceid": "a", "content": content}, {"data": {"affected_items": rows}}):
         with suppress(InventoryError):
             read(write_json(tmp_path / "a.json", document))
+
+
+@pytest.mark.parametrize("publisher", ["", "Red Hat, Inc."])
+def test_packages_are_installed_although_they_have_one_publisher(tmp_path, publisher):
+    packages = [("mariadb-server", "10.5.27-1.el9_5"), ("bash", "5.1.8-9.el9")]
+    rows = [(host, "RHEL 9", *package, publisher) for host in ("db1", "db2") for package in packages]
+    systems, _ = read(write_csv(tmp_path / "a.csv", "Host,OS,Software,Version,Publisher", rows))
+
+    assert [[program.presence for program in system.programs] for system in systems.values()] == [["installed"]] * 2

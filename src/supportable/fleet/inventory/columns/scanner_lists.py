@@ -18,6 +18,7 @@ from supportable.fleet.inventory.columns.name_columns import NameStrategy, names
 from supportable.fleet.inventory.columns.tool_lists import find_tool_list
 from supportable.fleet.inventory.mapping.installed_software import has_dates
 from supportable.fleet.rows.normal_form import INVENTORY
+from supportable.program_dates.packages import find_package
 
 _ROWS_PER_NAME_MIN = 1.1
 """With fewer rows for each name, a repeated one is an accident, such as a guest that has a replica."""
@@ -83,6 +84,9 @@ def _test_program_column(name: str, host: str, roles: ColumnsByRole, rows: Seque
         # That of the operating system is the same in all rows of a machine.
         versions = [column for column in versions if differs_on_machines(column, host, rows)]
     has_publishers = any(differs_on_machines(column, host, rows) for column in roles.get("publisher", ()))
+    # All packages of a machine may have the same publisher. Nobody types their versions.
+    if versions and sum(bool(find_package(row[name] or "", row[versions[0]] or "")) for row in rows) > len(rows) / 2:
+        return ProgramColumn(name, host, is_certain=True)
     if name not in roles.get("program", ()):
         # People write `Server,Application` too, and list only what runs.
         return ProgramColumn(name, host, is_certain=True) if has_publishers and versions else None
