@@ -16,8 +16,8 @@ from supportable.facts.fields import FIELDS
 from supportable.serve.api.openapi import description
 from supportable.serve.identifying.identity import compare_identities, identity_of, propose_deployment_name
 from supportable.serve.sources.changes import changes_between, is_same_state, revert_step
-from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json
+from supportable.serve.storage.readings import system_id_of
 from supportable.serve.use_cases.corrections import correct_fact
 from supportable.serve.use_cases.fact_rows import fact_groups, forms_for
 from supportable.serve.use_cases.questions import question_about

@@ -97,8 +97,8 @@ def current_cutoffs(settings: Settings) -> Cutoffs:
 
 def describe_overdue(database: Database, settings: Settings, source: sources.AnswerSource) -> str:
     """Return why a fleet or deployment is overdue, or "" if it is not."""
-    seen_row = database.row("SELECT seen_by, seen_at FROM sources WHERE tenant = 'local' AND id = ?", source.id)
-    return current_cutoffs(settings).describe_overdue(*seen_row) if seen_row else ""
+    seen = sources.last_seen(database, source)
+    return current_cutoffs(settings).describe_overdue(seen.seen_by, seen.seen_at) if seen else ""
 
 
 def groups_of(database: Database, chosen: Selection) -> Standing:
@@ -144,7 +144,7 @@ def choose_weekly_days(days: Sequence[str], today: str) -> list[str]:
 
 def record_today(database: Database, settings: Settings) -> None:
     """Store today's counts for the trend, and commit."""
-    if database.row("SELECT 1 FROM sources UNION ALL SELECT 1 FROM group_counts WHERE owner = '' LIMIT 1"):
+    if trend.has_begun(database):
         by_owner = group_counts.by_owner(database, Selection(cutoffs=current_cutoffs(settings)))
         trend.store_day(database, clock.today(), by_owner)
     database.commit()

@@ -21,6 +21,7 @@ from supportable.case.words import duty_sentence, duty_words, provider_name
 from supportable.serve import clock
 from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of_keys, reply
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage import case_records
 from supportable.serve.use_cases import cases, entries, letters
 from supportable.serve.use_cases.intake import EVIDENCE_MAX
 from supportable.serve.web.calls import MEDIA, Call, Route, address
@@ -67,7 +68,7 @@ def get_case(call: Call) -> Response:
     case = cases.load(call)
     events = [event_to_json(event) for event in case.log]
     objections = [problem_to_json(objection) for objection in case.conduct(clock.today())]
-    downloads = [dict(row) for row in cases.list_downloads(call)]
+    downloads = [download._asdict() for download in case_records.list_downloads(call.database, call.part("case"))]
     body = {"case": case_to_json(case), "events": events, "objections": objections, "handed_out": downloads}
     return reply(body, headers=_etag_header(case))
 

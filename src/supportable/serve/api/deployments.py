@@ -21,9 +21,9 @@ from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of
 from supportable.serve.api.sources import matches_json, source_json
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources.changes import FactChange
-from supportable.serve.sources.readings import SavedDeployment, system_id_of
 from supportable.serve.storage import selection
 from supportable.serve.storage.knowledge import check_size
+from supportable.serve.storage.readings import SavedDeployment, history, system_id_of
 from supportable.serve.use_cases import deployments, intake, steps, support_calendar, system_sources, systems, waivers
 from supportable.serve.use_cases.deployments import ADDING_INPUTS, MERGING_INPUTS, NAME, OWNER, PROGRAMS, DeploymentStatus
 from supportable.serve.use_cases.fact_rows import fact_groups
@@ -146,7 +146,7 @@ def _write_and_reply(call: Call, write: Callable[[Call], SavedDeployment]) -> Re
     stored = write(call)
     changes = []
     if stored.number > number_before:
-        newest = deployments.history(call, stored.id)[:1]
+        newest = history(call.database, stored.id)[:1]
         changes = [_change_json(change) for step in steps.with_changes(call, stored, newest) for change in step.changes]
     return reply({**_deployment_json(call, stored), "changes": changes}, 201, headers=location("deployments", stored.id))
 
@@ -175,12 +175,12 @@ def list_readings(call: Call) -> Response:
     """List the history of a deployment: each reading with its changes and the answer at the time."""
     stored = deployments.load(call)
     # Paging sorts its keys as text, so the numbers are padded.
-    rows = {f"{row['number']:09}": row for row in deployments.history(call, stored.id)}
+    rows = {f"{row.number:09}": row for row in history(call.database, stored.id)}
 
     def items(keys: list[str]) -> Iterator[dict[str, Any]]:
         for row, changes, can_be_undone in steps.with_changes(call, stored, [rows[key] for key in keys]):
             details = {"changes": [_change_json(change) for change in changes], "can_be_undone": can_be_undone}
-            yield {**row, "status": plain_status(row["status"]), **details}
+            yield {**row._asdict(), "status": plain_status(row.status), **details}
 
     return page_of_keys(call, rows, items=items)
 

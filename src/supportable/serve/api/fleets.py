@@ -9,8 +9,10 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.serve.api.replies import PAGING, TENANT_PATH, location, page_of_keys, reply, reply_when_ready
+from supportable.serve.storage import saved_fleets
+from supportable.serve.storage.saved_fleets import Fleet
 from supportable.serve.use_cases import fleets, update_offers
-from supportable.serve.use_cases.fleets import CLUSTERS, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, NEXT_SHEET, SHEET, UNTIL, Fleet
+from supportable.serve.use_cases.fleets import CLUSTERS, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, NEXT_SHEET, SHEET, UNTIL
 from supportable.serve.web.calls import MEDIA, Call, Route
 
 
@@ -25,7 +27,7 @@ def _fleet_json(call: Call, fleet: Fleet) -> dict[str, Any]:
 
 def list_fleets(call: Call) -> Response:
     """List the fleets."""
-    rows = {row["id"]: dict(row) for row in fleets.list_all(call)}
+    rows = {fleet.id: fleet._asdict() for fleet in saved_fleets.list_all(call.database)}
     return page_of_keys(call, rows, items=lambda ids: map(rows.get, ids))
 
 

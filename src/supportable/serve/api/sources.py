@@ -9,9 +9,9 @@ from typing import Any
 from starlette.responses import Response
 
 from supportable.serve.api.replies import SYSTEM_PATH, reply
-from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import joined
 from supportable.serve.storage.answers import NO_OWNER
+from supportable.serve.storage.readings import system_id_of
 from supportable.serve.use_cases import deployments, node_reports, report_refusals, system_sources
 from supportable.serve.use_cases.system_sources import MOVE_PREFIX, OTHER, SPLIT_OTHER, SystemSource
 from supportable.serve.web.calls import Call, Route

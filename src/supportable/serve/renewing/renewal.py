@@ -35,13 +35,13 @@ from supportable.serve.notify.settings import SILENT_AFTER_HOURS
 from supportable.serve.refusals import refusal_of
 from supportable.serve.renewing.deployment_answers import BATCH, DeploymentAnswers
 from supportable.serve.sources import following
-from supportable.serve.sources.readings import DeploymentStore
 from supportable.serve.storage import joined, sources
 from supportable.serve.storage.answers import StoreOptions
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.fleet_secrets import hide_stored_names
 from supportable.serve.storage.folder import Folder
 from supportable.serve.storage.placeholders import end_risks_of_placeholders
+from supportable.serve.storage.readings import DeploymentStore
 from supportable.serve.storage.reminders import finish_pass
 from supportable.serve.storage.sources import AnswerBasis, AnswerSource, StoredFleet
 from supportable.serve.work.fleet_answers import renew_fleet

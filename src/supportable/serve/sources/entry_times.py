@@ -5,12 +5,11 @@ A fact that was entered in step 2, and is the same in every step since, has the 
 
 from supportable.facts.fact import Fact
 from supportable.serve.sources.entered_facts import EntryTimes, list_entered_facts, make_entry_time
-from supportable.serve.sources.readings import DeploymentStore, SourceStep
+from supportable.serve.storage.readings import DeploymentStore, SourceStep, history
 
 _DATED_STEPS = ("answered", "corrected", "edited")
 """In these steps, a person says what is true at that moment. An uploaded file may be much older."""
 _AUTOMATIC_STEPS = (SourceStep.REPORTED, SourceStep.IMPORTED, SourceStep.OVERDUE)
-_NEWEST_STEPS_FIRST = "SELECT number, at, how FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC"
 
 
 def find_entry_times(readings: DeploymentStore, *deployments: str) -> EntryTimes:
@@ -19,12 +18,12 @@ def find_entry_times(readings: DeploymentStore, *deployments: str) -> EntryTimes
     for deployment in deployments:
         # Walk back from the newest step. Each step that still has a fact overwrites its time with an earlier one.
         unchanged_since: set[tuple[str, Fact]] | None = None
-        for number, at, how in readings.database.rows(_NEWEST_STEPS_FIRST, deployment):
-            if unchanged_since is not None and how in _AUTOMATIC_STEPS:
+        for step in history(readings.database, deployment):
+            if unchanged_since is not None and step.how in _AUTOMATIC_STEPS:
                 continue
-            facts = list_entered_facts(readings.load(deployment, number).known.reading.deployment)
+            facts = list_entered_facts(readings.load(deployment, step.number).known.reading.deployment)
             unchanged_since = facts if unchanged_since is None else unchanged_since & facts
             if not unchanged_since:
                 break
-            times.update(dict.fromkeys(unchanged_since, make_entry_time(at, is_dated=how in _DATED_STEPS)))
+            times.update(dict.fromkeys(unchanged_since, make_entry_time(step.at, is_dated=step.how in _DATED_STEPS)))
     return times

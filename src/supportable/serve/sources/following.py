@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from supportable.errors import StoreError, SupportableError
 from supportable.serve.sources import joining, live_sources
-from supportable.serve.sources.readings import DeploymentStore
 from supportable.serve.storage import joined, reports
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.readings import DeploymentStore
 
 _log = logging.getLogger("supportable.serve")
 

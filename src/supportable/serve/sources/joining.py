@@ -23,12 +23,12 @@ from supportable.serve.sources.entered_facts import EntryTimes, give_way_to_repo
 from supportable.serve.sources.entry_times import find_entry_times
 from supportable.serve.sources.live_sources import evidence_of_part, with_live_sources
 from supportable.serve.sources.older_reports import current_facts_of_report, set_older_aside
-from supportable.serve.sources.readings import DEPLOYMENTS_MAX, DeploymentStore, SavedDeployment, SourceStep, system_id_of
 from supportable.serve.storage import joined, names, reports, sources
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.joined import JoinedPart
 from supportable.serve.storage.knowledge import StoredEvidence, has_facts
 from supportable.serve.storage.names import NamedSystem
+from supportable.serve.storage.readings import DEPLOYMENTS_MAX, DeploymentStore, SavedDeployment, SourceStep, history, system_id_of
 
 _AUTOMATIC_DEPLOYMENTS_MAX = DEPLOYMENTS_MAX // 2
 """Two rows are joined unasked only while there are fewer deployments than this, so that two large exports leave room for uploads."""
@@ -43,7 +43,7 @@ class _MovedSources(NamedTuple):
 
 def _make_part(readings: DeploymentStore, row: NamedSystem, deployment: str, step: int) -> JoinedPart:
     """Return the record that makes a row, as the latest export has it, a part of a deployment from `step` on."""
-    part = live_sources.load_current_row(readings, JoinedPart(row.id, deployment, row.fleet, row.name, row.owner, step=step))
+    part = joined.load_current_row(readings.database, JoinedPart(row.id, deployment, row.fleet, row.name, row.owner, step=step))
     if part is None or part.missing:
         raise not_found("system")
     return part
@@ -54,8 +54,8 @@ def save_row(readings: DeploymentStore, row: NamedSystem, *, how: SourceStep = S
     # The deployment has no id yet, and the join will be step 1 of its history.
     part = _make_part(readings, row, "", 1)
     name = " ".join(row.name.split()) or row.fleet
-    if readings.is_name_taken(name):
-        name = f"{name[:70]} ({live_sources.fleet_name(readings, row.fleet)[:40]})"
+    if readings.find_by_name(name):
+        name = f"{name[:70]} ({live_sources.fleet_name(readings.database, row.fleet)[:40]})"
     owner = "" if row.owner == NO_OWNER else row.owner
     new = readings.create(readings.find_free_name(name), owner, evidence_of_part(part), origin=row.id)
     joined.add(readings.database, part._replace(deployment=new.id))
@@ -121,9 +121,8 @@ def _give_way_to_reports(readings: DeploymentStore, evidence: StoredEvidence, de
 
 def _find_last_addition(readings: DeploymentStore, deployment: str) -> str:
     """Return when somebody last uploaded or stated something."""
-    steps = readings.database.rows("SELECT at, how FROM readings WHERE tenant = 'local' AND deployment = ?", deployment)
     # `SourceStep` has only the steps of live sources, joins and splits. Any other, such as "uploaded" or "corrected", is a person's.
-    return max((at for at, how in steps if how not in tuple(SourceStep)), default="")
+    return max((step.at for step in history(readings.database, deployment) if step.how not in tuple(SourceStep)), default="")
 
 
 def _sources_of(readings: DeploymentStore, deployment: str) -> _MovedSources:
@@ -176,8 +175,8 @@ def split_reports(readings: DeploymentStore, deployment: str) -> SavedDeployment
     joined.keep_apart(database, system_id_of(new.id), system_id_of(deployment))
     readings.write(new, how=SourceStep.SPLIT)
     # Each report's step is undone, except one that created the deployment: there is no state before step 1.
-    query = "SELECT number FROM readings WHERE tenant = 'local' AND deployment = ? AND how = ? AND number > 1"
-    return _save_remainder(readings, stored, [number for (number,) in database.rows(query, deployment, SourceStep.REPORTED.value)])
+    reported = [step.number for step in history(database, deployment) if step.how == SourceStep.REPORTED and step.number > 1]
+    return _save_remainder(readings, stored, sorted(reported))
 
 
 def _save_remainder(readings: DeploymentStore, stored: SavedDeployment, steps: Iterable[int]) -> SavedDeployment:

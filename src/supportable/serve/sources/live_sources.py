@@ -17,17 +17,19 @@ from supportable.facts.unclear_inputs import list_unclear_inputs
 from supportable.fleet.rows.normal_form import deployment_with_doubts
 from supportable.serve.identifying.citations import Origin, is_live, origin_of, row_source
 from supportable.serve.identifying.identity import identity_of_row, node_names
+from supportable.serve.notify import removals
 from supportable.serve.sources import combining
 from supportable.serve.sources.changes import changes_between
 from supportable.serve.sources.combining import LiveSources
 from supportable.serve.sources.program_changes import list_missing
 from supportable.serve.sources.program_edits import drop_outdated_edits, with_chosen_main
-from supportable.serve.sources.readings import DeploymentStore, SavedDeployment, SourceStep
-from supportable.serve.storage import joined, names, reports, sources
+from supportable.serve.storage import changes, joined, names, reports, sources
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.collection_dates import incomplete_reports, losses_to_store
+from supportable.serve.storage.database import Database
 from supportable.serve.storage.joined import NOT_TAKEN_OVER, JoinedPart, is_row_in_use
 from supportable.serve.storage.knowledge import StoredEvidence, check_size, evidence_from_json, has_facts
+from supportable.serve.storage.readings import DeploymentStore, SavedDeployment, SourceStep
 
 
 def evidence_of_row(facts: str, source: Source) -> StoredEvidence:
@@ -99,21 +101,6 @@ def _list_origins(evidence: StoredEvidence) -> set[tuple[object, Origin]]:
     return origins
 
 
-def load_current_row(readings: DeploymentStore, part: JoinedPart) -> JoinedPart | None:
-    """Return a row as the latest export has it, or as missing from it; `None` if its fleet was deleted."""
-    query = """
-        SELECT u.name AS export, r.seen_at, s.name, s.owner, s.facts FROM fleet_files u
-        LEFT JOIN sources r ON r.tenant = u.tenant AND r.fleet = u.fleet LEFT JOIN systems s ON s.tenant = u.tenant AND s.id = ?
-        WHERE u.tenant = 'local' AND u.fleet = ? AND u.role = 'export'"""
-    row = readings.database.row(query, part.system, part.fleet)
-    if row is None:
-        return None
-    if row["facts"] is None:
-        return part._replace(missing=True)
-    export, seen_at, name, owner, facts = row
-    return part._replace(name=name, owner=owner, facts=facts, export=export, seen_at=seen_at, missing=False)
-
-
 def follow_rows(readings: DeploymentStore, deployment: str) -> None:
     """Take over what has changed in the rows of a deployment. A row of another owner, or of a deleted fleet, stops being its source."""
     database = readings.database
@@ -126,7 +113,7 @@ def follow_rows(readings: DeploymentStore, deployment: str) -> None:
     changed, detached = [], []
     reassigned = False
     for part in rows:
-        latest = load_current_row(readings, part)
+        latest = joined.load_current_row(database, part)
         if latest is not None and latest.missing:
             renamed = _find_renamed_row(readings, part)
             if renamed:
@@ -145,7 +132,7 @@ def follow_rows(readings: DeploymentStore, deployment: str) -> None:
     if not (changed or detached):
         return
     if any(load_live_sources(readings, deployment)):
-        fleets = [fleet_name(readings, part.fleet) for part in changed]
+        fleets = [fleet_name(database, part.fleet) for part in changed]
         refresh(readings, stored, evidence, how=SourceStep.IMPORTED if changed else SourceStep.SPLIT, by=", ".join(dict.fromkeys(fleets)))
     else:
         _keep_or_delete_sourceless(readings, stored._replace(known=evidence), detached, reassigned=reassigned)
@@ -157,9 +144,9 @@ def _keep_or_delete_sourceless(readings: DeploymentStore, stored: SavedDeploymen
     If a row was `reassigned` to another owner, only the names of the nodes are copied.
     """
     evidence = combining.without_live_facts(stored.known)
-    if not (readings.person or _is_used_by_people(readings, stored.id) or has_facts(evidence.reading.deployment)):
-        if not reassigned:
-            readings.announce_deletion(stored.id, "no fleet has a row for it any more")
+    if not (readings.person or readings.is_used_by_people(stored.id) or has_facts(evidence.reading.deployment)):
+        if readings.notify and not reassigned:
+            removals.record_deletion(readings.database, sources.AnswerSource(deployment=stored.id), "no fleet has a row for it any more")
         readings.delete(stored.id)
         return
     for part in filter(is_row_in_use, detached):
@@ -191,13 +178,9 @@ def _find_renamed_row(readings: DeploymentStore, part: JoinedPart) -> JoinedPart
         return None
     # The new row must have appeared in the same import in which the old one vanished.
     # A row that was there before is another instance on the same machines.
-    arrived_as_it_left = """
-        SELECT 1 FROM changes departure JOIN changes arrival ON arrival.tenant = departure.tenant AND arrival.run = departure.run
-        WHERE departure.tenant = 'local' AND departure.system = ? AND departure.kind = 'gone'
-        AND arrival.system = ? AND arrival.kind = 'new'"""
-    if joined.of_system(database, same[0].id) or database.row(arrived_as_it_left, part.system, same[0].id) is None:
+    if joined.of_system(database, same[0].id) or not changes.arrived_as_other_left(database, same[0].id, other=part.system):
         return None
-    return load_current_row(readings, part._replace(system=same[0].id, name=same[0].name))
+    return joined.load_current_row(database, part._replace(system=same[0].id, name=same[0].name))
 
 
 def _is_another_cluster(readings: DeploymentStore, before: JoinedPart, after: JoinedPart) -> bool:
@@ -234,19 +217,10 @@ def _drop_replaced_facts(evidence: StoredEvidence, before: JoinedPart, after: Jo
     return combining.without_nodes(evidence, set(node_names(old)).difference(node_names(new)))
 
 
-def _is_used_by_people(readings: DeploymentStore, deployment: str) -> bool:
-    """Whether a person has written a step of a deployment's history, or a support case or a token refers to it."""
-    query = """
-        SELECT 1 FROM readings WHERE tenant = 'local' AND deployment = ? AND how != ? AND person != ''
-        UNION ALL SELECT 1 FROM case_systems WHERE tenant = 'local' AND deployment = ?
-        UNION ALL SELECT 1 FROM keys WHERE tenant = 'local' AND deployment = ?"""
-    return readings.database.row(query, deployment, SourceStep.IMPORTED.value, deployment, deployment) is not None
-
-
-def fleet_name(readings: DeploymentStore, fleet: str) -> str:
+def fleet_name(database: Database, fleet: str) -> str:
     """Return the name of a fleet, or its id if it was just deleted."""
-    row = readings.database.row("SELECT name FROM fleets WHERE tenant = 'local' AND id = ?", fleet)
-    return str(row[0]) if row else fleet
+    name = sources.fleet_name(database, fleet)
+    return fleet if name is None else name
 
 
 def mark_overdue(readings: DeploymentStore, deployment: str, heard_before: str) -> None:

@@ -9,11 +9,11 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import NamedTuple
 
 from supportable.serve.identifying.identity import ClusterIdentity, compare_identities, has_other_domains
-from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.names import CLUSTER, NODE, NamedSystem, ReportingNode
+from supportable.serve.storage.readings import system_id_of
 
 
 class JoinOffer(NamedTuple):

@@ -14,10 +14,10 @@ from typing import NamedTuple
 
 from supportable.serve.identifying.identity import ClusterIdentity, compare_identities, has_other_domains, identity_of, node_names
 from supportable.serve.sources import combining
-from supportable.serve.sources.readings import DeploymentStore, SavedDeployment
 from supportable.serve.storage import joined, names, refused_reports, reports, sources
 from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.knowledge import evidence_from_json
+from supportable.serve.storage.readings import DeploymentStore, SavedDeployment
 
 
 class Membership(Enum):

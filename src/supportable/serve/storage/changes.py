@@ -92,3 +92,12 @@ def list_runs(database: Database, selection: Selection, *, limit: int) -> list[C
         newest.append(ChangeRun(worst, {kind: counts[kind] for kind in CHANGE_KINDS if kind in counts}))
         after = _end_of_run(worst.run)
     return newest
+
+
+def arrived_as_other_left(database: Database, system: str, *, other: str) -> bool:
+    """Whether a system was new in the same run in which another was gone."""
+    query = """
+        SELECT 1 FROM changes departure JOIN changes arrival ON arrival.tenant = departure.tenant AND arrival.run = departure.run
+        WHERE departure.tenant = 'local' AND departure.system = ? AND departure.kind = 'gone'
+        AND arrival.system = ? AND arrival.kind = 'new'"""
+    return database.row(query, other, system) is not None

@@ -51,9 +51,14 @@ class Cutoffs(NamedTuple):
         return f"No {expected} has arrived since {day_in_words(clock.day_of(seen_at))}"
 
 
+def status_of(answer_id: str) -> str:
+    """Return the status of an answer. Its id begins with the position of that in `STATUSES`."""
+    return list(STATUSES)[int(answer_id[0])]
+
+
 def needs_action(answer_id: str) -> bool:
-    """Whether an answer is in the group Act now. Its id begins with the position of its status in `STATUSES`."""
-    return list(STATUSES)[int(answer_id[0])] in ACTION_STATUSES
+    """Whether an answer is in the group Act now."""
+    return status_of(answer_id) in ACTION_STATUSES
 
 
 def overdue_condition(cutoffs: Cutoffs) -> Sql:

@@ -215,3 +215,17 @@ def record_export(database: Database, fleet: str) -> None:
     database.write(f"UPDATE joined_systems AS j SET seen_at = ? WHERE {in_export}", arrived_at, fleet)
     for row in database.rows(f"SELECT DISTINCT deployment FROM joined_systems j WHERE {in_export}", fleet):
         record_seen(database, row["deployment"])
+
+
+def load_current_row(database: Database, part: JoinedPart) -> JoinedPart | None:
+    """Return a row as the latest export has it, or as missing from it; `None` if its fleet was deleted."""
+    query = """
+        SELECT u.name AS export, r.seen_at, s.name, s.owner, s.facts FROM fleet_files u
+        LEFT JOIN sources r ON r.tenant = u.tenant AND r.fleet = u.fleet LEFT JOIN systems s ON s.tenant = u.tenant AND s.id = ?
+        WHERE u.tenant = 'local' AND u.fleet = ? AND u.role = 'export'"""
+    row = database.row(query, part.system, part.fleet)
+    if row is None:
+        return None
+    if row["facts"] is None:
+        return part._replace(missing=True)
+    return part._replace(**dict(row), missing=False)

@@ -132,6 +132,11 @@ def tokens_of(database: Database, *, account: str | None = None) -> list[AccessK
     return _find_unexpired(database, TOKEN, "tenant = 'local' AND account = coalesce(?, account)", account)
 
 
+def list_holders(database: Database) -> list[str]:
+    """Return the people who have a key of any kind."""
+    return [row["person"] for row in database.rows("SELECT DISTINCT person FROM keys WHERE tenant = 'local'")]
+
+
 def token_with_id(database: Database, token: str) -> AccessKey | None:
     """Return a valid token by its id."""
     candidates = _find_unexpired(database, TOKEN, "digest BETWEEN ? AND ? AND tenant = 'local'", *_digest_range(token))

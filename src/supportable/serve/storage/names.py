@@ -8,10 +8,11 @@ In the queries, `s` is a system, `a` its answer, and `r` its source: the fleet o
 # ruff: noqa: S608 - statements are put together from our own pieces; values are always bound
 
 from collections.abc import Collection, Iterable, Iterator, Mapping
+from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.serve.identifying.identity import ClusterIdentity, compare_identities, identity_from_json
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 
 NODE, CLUSTER = "node", "cluster"
 NAME_MAX = 150
@@ -19,7 +20,7 @@ NAME_MAX = 150
 _COMMON_FROM = 20
 """A host name that this many systems of one owner have, such as `node1`, identifies none of them."""
 _NAMES_PER_QUERY = 500
-_COLUMNS = "s.id, s.name, s.owner, a.fleet, coalesce(r.deployment, ''), s.names"
+_COLUMNS = "s.id, s.name, s.owner, a.fleet, coalesce(r.deployment, '') AS deployment, s.names"
 _WITH_SOURCE = "a.tenant = s.tenant AND a.id = s.answer AND r.tenant = a.tenant AND r.id = a.source"
 
 
@@ -34,9 +35,8 @@ class NamedSystem(NamedTuple):
     identity: ClusterIdentity
 
 
-def _load_systems(rows: Iterable[Iterable[str]]) -> Iterator[NamedSystem]:
-    for system, name, owner, fleet, deployment, names in rows:
-        yield NamedSystem(system, name, owner, fleet, deployment, identity_from_json(names))
+def _load_systems(rows: Iterable[Row]) -> Iterator[NamedSystem]:
+    return (from_row(NamedSystem, row, identity=identity_from_json(row["names"])) for row in rows)
 
 
 def _list_entries(identity: ClusterIdentity) -> set[tuple[str, str]]:
@@ -124,12 +124,12 @@ def count_by_owner(database: Database) -> dict[str, int]:
 def by_fleet(database: Database) -> dict[str, set[str]]:
     """Return the names in each fleet: of its machines, and of the systems that list none."""
     query = """
-        SELECT a.fleet, coalesce(n.name, s.folded) FROM answers a JOIN systems s ON s.tenant = a.tenant AND s.answer = a.id
+        SELECT a.fleet, coalesce(n.name, s.folded) AS name FROM answers a JOIN systems s ON s.tenant = a.tenant AND s.answer = a.id
         LEFT JOIN system_names n ON n.tenant = s.tenant AND n.system = s.id AND n.kind = ?
         WHERE a.tenant = 'local' AND a.fleet != ''"""
     names: dict[str, set[str]] = {}
-    for fleet, name in database.each(query, NODE):
-        names.setdefault(fleet, set()).add(name)
+    for row in database.each(query, NODE):
+        names.setdefault(row["fleet"], set()).add(row["name"])
     return names
 
 

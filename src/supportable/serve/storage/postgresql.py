@@ -234,17 +234,17 @@ class PostgresqlSession:
 
     def has_table(self, name: str) -> bool:
         """Whether a table exists; the name may include a schema."""
-        return bool(self.rows("SELECT to_regclass(?) IS NOT NULL", (name,))[0][0])
+        return bool(self.rows("SELECT to_regclass(?) IS NOT NULL AS found", (name,))[0]["found"])
 
     def schema(self) -> int:
         """Return the schema version, 0 if the console has no tables yet."""
-        return int(self.rows("SELECT version FROM schema_version")[0][0]) if self.has_table(f"{SCHEMA}.schema_version") else 0
+        return int(self.rows("SELECT version FROM schema_version")[0]["version"]) if self.has_table(f"{SCHEMA}.schema_version") else 0
 
     def migrate(self, version: int, to: int) -> None:
         """Apply the schema steps between two versions in the caller's transaction."""
         if not version:
             # An administrator may have created the schema for a user who cannot create one.
-            if self.rows("SELECT to_regnamespace(?) IS NULL", (SCHEMA,))[0][0]:
+            if self.rows("SELECT to_regnamespace(?) IS NULL AS missing", (SCHEMA,))[0]["missing"]:
                 self._execute(f"CREATE SCHEMA {SCHEMA}")
             self._execute("CREATE TABLE schema_version (version integer NOT NULL); INSERT INTO schema_version VALUES (0)")
         for step in SCHEMA_STEPS[version:to]:

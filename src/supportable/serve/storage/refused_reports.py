@@ -36,8 +36,8 @@ def list_recent(database: Database) -> list[RefusedReport]:
     """Return the recent refusals whose tokens are still valid."""
     query = "SELECT value FROM outbox_marks WHERE tenant = 'local' AND kind = ? AND value > ? ORDER BY subject"
     refusals = []
-    for (value,) in database.rows(query, _KIND, clock.now(-KEPT_FOR)):
-        at, _, text = value.partition(" ")
+    for row in database.rows(query, _KIND, clock.now(-KEPT_FOR)):
+        at, _, text = row["value"].partition(" ")
         token_id, node, reason, identity, report = json.loads(text)
         if token := keys.token_with_id(database, token_id):
             refusals.append(RefusedReport(token, node, at, reason, ClusterIdentity(*identity), StoredReport(*report) if report else None))

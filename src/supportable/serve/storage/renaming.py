@@ -101,16 +101,16 @@ def _list_replacements(database: Database, fleet: AnswerSource, new_names: _Name
         system = system_id(fleet, old_name)
         references[system] = system_id(fleet, new_name)
         names[system] = _pair_names(old_name, new_name)
-        saved = database.rows("SELECT id FROM deployments WHERE tenant = 'local' AND origin = ? ORDER BY id", system)
+        saved = database.rows("SELECT id AS deployment FROM deployments WHERE tenant = 'local' AND origin = ? ORDER BY id", system)
         joined = database.rows("SELECT deployment FROM joined_systems WHERE tenant = 'local' AND system = ?", system)
         # The name may be in any deployment that has this row's facts, but only one that was saved from the row has it as its id.
-        for (deployment,) in (*saved, *joined):
-            source = AnswerSource(deployment=deployment)
+        for row in (*saved, *joined):
+            source = AnswerSource(deployment=row["deployment"])
             answers = database.rows("SELECT id FROM answers WHERE tenant = 'local' AND source = ?", source.id)
-            for reference in (source.id, system_id(source, ""), *(answer for (answer,) in answers)):
+            for reference in (source.id, system_id(source, ""), *(answer["id"] for answer in answers)):
                 names[reference].update(names[system])
-        for number, (deployment,) in enumerate(saved, 1):
-            old = AnswerSource(deployment=deployment)
+        for number, row in enumerate(saved, 1):
+            old = AnswerSource(deployment=row["deployment"])
             new = AnswerSource(deployment=f"hidden-{references[system][:12]}-{number}")
             references[old.id] = new.id
             references[system_id(old, "")] = system_id(new, "")

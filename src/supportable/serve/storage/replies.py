@@ -69,7 +69,7 @@ def notice_of(database: Database, subject: str, *, receipt: str) -> list[str]:
     """Return what the form with this receipt changed, for a day after it was sent."""
     query = "SELECT body FROM replies WHERE tenant = 'local' AND key = ? AND asked = ? AND at > ?"
     row = database.row(query, _notice_key(subject, receipt).stored_key, receipt, now(-RETENTION))
-    return list(json.loads(row[0])) if row else []
+    return list(json.loads(row["body"])) if row else []
 
 
 def _notice_key(subject: str, receipt: str) -> IdempotencyKey:

@@ -6,7 +6,7 @@ A report is *overdue* if its node has been silent for too long.
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 
 _SELECT = "SELECT node, heard_at, collected_at, digest, known, overdue FROM node_reports"
 
@@ -38,7 +38,7 @@ class SilentNode(NamedTuple):
 def of_deployment(database: Database, deployment: str) -> dict[str, StoredReport]:
     """Return the reports of a deployment by node."""
     rows = database.rows(f"{_SELECT} WHERE tenant = 'local' AND deployment = ? ORDER BY node", deployment)
-    return {row["node"]: StoredReport(*row)._replace(overdue=bool(row["overdue"])) for row in rows}
+    return {row["node"]: from_row(StoredReport, row, overdue=bool(row["overdue"])) for row in rows}
 
 
 def put(database: Database, deployment: str, report: StoredReport) -> None:
@@ -86,10 +86,22 @@ def list_silent(database: Database, *, since: str) -> list[SilentNode]:
     return database.records(SilentNode, query, since)
 
 
+def oldest_evidence_by_owner(database: Database) -> dict[str, str]:
+    """Return when evidence last arrived for each owner's most neglected deployment. Answers and edits bring no evidence."""
+    query = """
+        SELECT d.owner, min(e.at) AS at FROM deployments d JOIN (
+            SELECT deployment, max(at) AS at FROM (
+                SELECT deployment, at FROM readings WHERE tenant = 'local' AND (number = 1 OR how IN ('uploaded', 'sent', 'reported'))
+                UNION ALL SELECT deployment, heard_at FROM node_reports WHERE tenant = 'local'
+            ) arrivals GROUP BY deployment
+        ) e ON e.deployment = d.id WHERE d.tenant = 'local' GROUP BY d.owner"""
+    return {row["owner"]: row["at"] for row in database.rows(query)}
+
+
 def list_wrongly_marked(database: Database, heard_before: str) -> list[str]:
     """Return the id of each deployment with a report that is overdue and not marked so, or the reverse."""
     query = "SELECT DISTINCT deployment FROM node_reports WHERE tenant = 'local' AND overdue != CAST(heard_at < ? AS INTEGER) ORDER BY 1"
-    return [deployment for (deployment,) in database.rows(query, heard_before)]
+    return [row["deployment"] for row in database.rows(query, heard_before)]
 
 
 def mark_overdue(database: Database, deployment: str, heard_before: str) -> None:

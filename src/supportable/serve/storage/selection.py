@@ -15,6 +15,7 @@ import json
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 from itertools import islice
+from sqlite3 import Row
 from typing import Any, NamedTuple
 
 from supportable.answer.endings import Ending
@@ -23,7 +24,7 @@ from supportable.facts.item_names import item_key
 from supportable.serve.identifying.identity import identity_from_json
 from supportable.serve.storage import summaries
 from supportable.serve.storage.acceptances import accepted_condition
-from supportable.serve.storage.database import Database
+from supportable.serve.storage.database import Database, from_row
 from supportable.serve.storage.groups import NEXT_END, Cutoffs, group_expression, overdue_condition
 from supportable.serve.storage.orders import DEFAULT_SORT, ORDERS, WITHIN_GROUPS
 
@@ -286,7 +287,7 @@ def with_name_resolved(database: Database, selection: Selection, few: int = 300)
     if not selection.name or selection.ids is not None:
         return selection
     query, values = _ids_with_name(selection)
-    ids = tuple(row[0] for row in database.rows(f"{query} LIMIT ?", *values, few + 1))
+    ids = tuple(row["id"] for row in database.rows(f"{query} LIMIT ?", *values, few + 1))
     if len(ids) <= few:
         return selection._replace(name="", ids=ids)
     node = _node_name_conditions(selection)
@@ -335,11 +336,11 @@ def tables_for_counting(selection: Selection, *, by_owner: bool = False) -> tupl
     return tables, where, f"{table_with_counts}.systems - {table_with_counts}.kept"
 
 
-def _make_tallies(rows: Iterable[Sequence[Any]]) -> list[Tally]:
-    """Turn rows of day, text, status and count into one tally for each day and text."""
+def _make_tallies(rows: Iterable[Row]) -> list[Tally]:
+    """Turn rows of day, term, status and total into one tally for each day and term."""
     counts_by_key: dict[tuple[str, str], dict[str, int]] = {}
-    for day, text, status, count in rows:
-        counts_by_key.setdefault((day, text), {})[status] = count
+    for row in rows:
+        counts_by_key.setdefault((row["day"], row["term"]), {})[row["status"]] = row["total"]
     tallies = []
     for (day, text), counts in counts_by_key.items():
         worst_first = {status: counts[status] for status in summaries.STATUSES if status in counts}
@@ -352,7 +353,8 @@ def count_statuses(database: Database, selection: Selection, *, maximum: int = 0
     tables, where, weight = tables_for_counting(selection)
     limit = f" LIMIT {maximum:d}" if maximum and selection.common_name else ""
     rows = f"SELECT a.status, {weight} AS systems FROM {tables} WHERE {where}{limit}"
-    tallies = _make_tallies(database.rows(f"SELECT '', '', status, sum(systems) FROM ({rows}) counted GROUP BY status", *where.values))
+    query = f"SELECT '' AS day, '' AS term, status, sum(systems) AS total FROM ({rows}) counted GROUP BY status"
+    tallies = _make_tallies(database.rows(query, *where.values))
     return tallies[0].statuses if tallies else {}
 
 
@@ -362,22 +364,30 @@ def by_term(database: Database, selection: Selection, kind: str) -> list[Tally]:
     where.add("t.tenant = a.tenant AND t.answer = a.id AND t.kind = ?", selection.end_kind if kind == summaries.END else kind)
     if kind == summaries.END:
         _add_end_conditions(where, selection)
-    query = f"SELECT t.day, t.term, a.status, sum({weight}) FROM {tables} CROSS JOIN answer_terms t WHERE {where} GROUP BY 1, 2, 3"
+    query = f"SELECT t.day, t.term, a.status, sum({weight}) AS total FROM {tables} CROSS JOIN answer_terms t WHERE {where} GROUP BY 1, 2, 3"
     return _make_tallies(database.rows(query, *where.values))
 
 
 def by_owner(database: Database, selection: Selection) -> list[Tally]:
     """Count the systems by owner, largest first."""
     tables, where, weight = tables_for_counting(selection, by_owner=True)
-    query = f"SELECT '', s.owner, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3"
+    query = f"SELECT '' AS day, s.owner AS term, a.status, sum({weight}) AS total FROM {tables} WHERE {where} GROUP BY 2, 3"
     return _make_tallies(database.rows(query, *where.values))
 
 
 def by_fleet(database: Database, selection: Selection) -> dict[str, dict[str, int]]:
     """Return the status counts of each fleet by its id; saved deployments are under the empty id."""
     tables, where, weight = tables_for_counting(selection._replace(every_row=True))
-    rows = database.rows(f"SELECT '', a.fleet, a.status, sum({weight}) FROM {tables} WHERE {where} GROUP BY 2, 3", *where.values)
-    return {tally.text: tally.statuses for tally in _make_tallies(rows)}
+    query = f"SELECT '' AS day, a.fleet AS term, a.status, sum({weight}) AS total FROM {tables} WHERE {where} GROUP BY 2, 3"
+    return {tally.text: tally.statuses for tally in _make_tallies(database.rows(query, *where.values))}
+
+
+def next_ends(database: Database, owners: Sequence[str] | None, today: str) -> dict[str, str]:
+    """Return the day of the next end of support among the systems of each of some owners, or of all."""
+    where = Where("s.tenant = 'local' AND s.systems > s.kept AND t.kind = ? AND t.day >= ?", summaries.END, today).among("s.owner", owners)
+    query = f"""SELECT s.owner, min(t.day) AS day FROM answer_owners s JOIN answer_terms t ON t.tenant = s.tenant AND t.answer = s.answer
+        WHERE {where} GROUP BY 1 ORDER BY 1"""
+    return {row["owner"]: row["day"] for row in database.rows(query, *where.values)}
 
 
 def list_filter_values(database: Database, selection: Selection, kind: str, maximum: int) -> list[str]:
@@ -402,7 +412,7 @@ def list_filter_values(database: Database, selection: Selection, kind: str, maxi
         WITH RECURSIVE found (value, number) AS (
             SELECT ({first}), 1 UNION ALL SELECT ({following}), number + 1 FROM found WHERE value IS NOT NULL AND number < ?
         ) SELECT value FROM found WHERE value > '' ORDER BY number"""
-    return [row[0] for row in database.rows(query, *where.values, *where.values, maximum)]
+    return [row["value"] for row in database.rows(query, *where.values, *where.values, maximum)]
 
 
 def _select_with_sources(selection: Selection) -> tuple[str, Where]:
@@ -433,18 +443,18 @@ def list_systems(
     if limit:
         # Find the ids first, so that little has to be sorted.
         rows = database.rows(f"SELECT s.id FROM {tables} WHERE {where} {order.clause} LIMIT ? OFFSET ?", *where.values, limit, skip)
-        tables, where = _select_with_sources(Selection(ids=tuple(row[0] for row in rows), every_row=True))
+        tables, where = _select_with_sources(Selection(ids=tuple(row["id"] for row in rows), every_row=True))
         order = ORDERS[selection.sort].without_index
+    places = {f"place_{number}": column for number, column in enumerate(order.columns)}
+    place_columns = ", ".join(f"{column} AS {name}" for name, column in places.items())
     query = f"""
-        SELECT s.id, s.name, s.owner, a.fleet, coalesce(f.name, ''), coalesce(r.deployment, ''), r.day, r.policy,
-            a.summary, s.facts, r.seen_at, r.seen_by, s.names, {", ".join(order.columns)}
+        SELECT s.id, s.name, s.owner, a.fleet, coalesce(f.name, '') AS fleet_name, coalesce(r.deployment, '') AS deployment,
+            r.day, r.policy, a.summary, s.facts, r.seen_at, r.seen_by, s.names, {place_columns}
         FROM {tables} LEFT JOIN fleets f ON f.tenant = r.tenant AND f.id = r.fleet WHERE {where} {order.clause}"""
     parse_summary = lru_cache(1)(summaries.summary_from_json)  # Neighbours in a list often share their answer.
-    place_at = AnsweredSystem._fields.index("place")
     fetch = database.rows if limit else database.each
     for row in fetch(query, *where.values):
-        *about, text, facts, seen_at, seen_by, names = row[:place_at]
-        yield AnsweredSystem._make((*about, parse_summary(text), facts, seen_at, seen_by, names, tuple(row[place_at:])))
+        yield from_row(AnsweredSystem, row, summary=parse_summary(row["summary"]), place=tuple(row[name] for name in places))
 
 
 def _list_by_group(database: Database, selection: Selection, after: Sequence[str], limit: int) -> Iterator[AnsweredSystem]:

@@ -120,6 +120,19 @@ def find_deployment(database: Database, name: str) -> StoredDeployment | None:
     return next(iter(database.records(StoredDeployment, query, name)), None)
 
 
+class LastSeen(NamedTuple):
+    """By what, such as a report or an export, and when a source was last seen."""
+
+    seen_by: str
+    seen_at: str
+
+
+def last_seen(database: Database, source: AnswerSource) -> LastSeen | None:
+    """Return how and when the facts of a source last arrived, `None` if it has no answers yet."""
+    row = database.row("SELECT seen_by, seen_at FROM sources WHERE tenant = 'local' AND id = ?", source.id)
+    return None if row is None else from_row(LastSeen, row)
+
+
 def load_deployment(database: Database, name: str) -> StoredDeployment:
     """Return a deployment by its id, or refuse the request."""
     if (stored := find_deployment(database, name)) is None:
@@ -134,7 +147,8 @@ def last_step(database: Database, deployment: str) -> StepOrigin:
 
 
 def set_owner(database: Database, name: str, owner: str) -> None:
-    """Write the owner of a deployment; its system is updated when its answer is stored."""
+    """Write the owner of a deployment and of its cases; its system is updated when its answer is stored."""
+    database.write("UPDATE case_systems SET owner = ? WHERE tenant = 'local' AND deployment = ?", owner, name)
     database.write("UPDATE deployments SET owner = ? WHERE tenant = 'local' AND id = ?", owner, name)
 
 
@@ -144,8 +158,8 @@ def load_fleets(database: Database, address: Path | str) -> list[StoredFleet]:
         SELECT f.id, f.mapping, u.role, u.name, u.digest FROM fleets f
         JOIN fleet_files u ON u.tenant = f.tenant AND u.fleet = f.id WHERE f.tenant = 'local' ORDER BY f.id, u.role"""
     files_by_fleet: dict[tuple[str, str], dict[str, tuple[str, str]]] = {}
-    for name, mapping, role, file, digest in database.rows(query):
-        files_by_fleet.setdefault((name, mapping), {})[role] = (file, digest)
+    for row in database.rows(query):
+        files_by_fleet.setdefault((row["id"], row["mapping"]), {})[row["role"]] = (row["name"], row["digest"])
     stored = []
     for (name, mapping), files_by_role in files_by_fleet.items():
         export_name, _ = files_by_role["export"]
@@ -176,28 +190,28 @@ def each_listed_system(database: Database, source: AnswerSource) -> Iterator[Sys
 def basis_of(database: Database, source: AnswerSource) -> AnswerBasis | None:
     """Return the inputs of the stored answers of a source, `None` if it has none yet."""
     row = database.row("SELECT facts, mapping, day, policy FROM sources WHERE tenant = 'local' AND id = ?", source.id)
-    return None if row is None else AnswerBasis(*row)
+    return None if row is None else from_row(AnswerBasis, row)
 
 
 def notes_of(database: Database, source: AnswerSource) -> FleetNotes:
     """Return the remarks from reading a source."""
     row = database.row("SELECT notes FROM sources WHERE tenant = 'local' AND id = ?", source.id)
     # Schema 2 stored a further value before the remarks.
-    stored = json.loads(row[0]) if row else [()]
+    stored = json.loads(row["notes"]) if row else [()]
     return FleetNotes(stored[-1], is_partial=stored[0] == _PARTIAL)
 
 
 def has_partial_fleet(database: Database, fleet: str = "") -> bool:
     """Return whether a part was left out of this fleet's inventory, or of any."""
     query = "SELECT fleet FROM sources WHERE tenant = 'local' AND fleet IS NOT NULL AND notes LIKE ?"
-    partial = [name for (name,) in database.rows(query, f'["{_PARTIAL}"%')]
+    partial = [row["fleet"] for row in database.rows(query, f'["{_PARTIAL}"%')]
     return fleet in partial if fleet else bool(partial)
 
 
 def list_skipped_ends(database: Database, fleet: str = "") -> list[str]:
     """Return the ended programs that the mapping of this fleet skips, or that of any."""
     query = "SELECT fleet, notes FROM sources WHERE tenant = 'local' AND fleet IS NOT NULL AND notes LIKE ?"
-    stored = [json.loads(notes) for name, notes in database.rows(query, f'%{{"{_SKIPPED_ENDS}":%') if fleet in (name, "")]
+    stored = [json.loads(row["notes"]) for row in database.rows(query, f'%{{"{_SKIPPED_ENDS}":%') if fleet in (row["fleet"], "")]
     return sorted({program for *_, skipped, _ in stored for program in skipped[_SKIPPED_ENDS]})
 
 
@@ -213,4 +227,4 @@ def deployments_due(database: Database, day: str, policy: str) -> list[AnswerSou
     query = """
         SELECT d.id FROM deployments d LEFT JOIN sources s ON s.tenant = d.tenant AND s.deployment = d.id
         WHERE d.tenant = 'local' AND (s.id IS NULL OR s.day != ? OR s.policy != ? OR s.due = '') ORDER BY d.id"""
-    return [AnswerSource(deployment=name) for (name,) in database.rows(query, day, policy)]
+    return [AnswerSource(deployment=row["id"]) for row in database.rows(query, day, policy)]

@@ -61,7 +61,7 @@ class SqliteSession:
         self._connection.rollback()
 
     def check_writable(self) -> None:
-        patience_ms = self.rows("PRAGMA busy_timeout")[0][0]
+        patience_ms = self.rows("PRAGMA busy_timeout")[0]["timeout"]
         self._connection.execute("PRAGMA busy_timeout = 0")
         try:
             self.begin()
@@ -80,7 +80,7 @@ class SqliteSession:
 
     def schema(self) -> int:
         """Return the schema version, 0 for an empty file; refuse a file of another program."""
-        application, version = (int(self.rows(f"PRAGMA {name}")[0][0]) for name in ("application_id", "user_version"))
+        application, version = (int(self.rows(f"PRAGMA {name}")[0][name]) for name in ("application_id", "user_version"))
         if application != APPLICATION and self.rows("SELECT 1 FROM sqlite_master LIMIT 1"):
             hint = "specify another folder with `--data`; nothing was changed"
             raise StoreError(f"`{self.shown}` is a database of another program", None, hint)
@@ -102,7 +102,7 @@ class SqliteSession:
 
     def tables(self) -> list[SqlTable]:
         """Return all tables, each after those that it refers to."""
-        names = [name for (name,) in self.rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'")]
+        names = [row["name"] for row in self.rows("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT GLOB 'sqlite_*'")]
         foreign_keys = {name: self.rows(f"PRAGMA foreign_key_list({quote_identifier(name)})") for name in names}
         parents = {name: {row["table"] for row in rows} - {name} for name, rows in foreign_keys.items()}
         return [

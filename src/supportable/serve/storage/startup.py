@@ -37,7 +37,7 @@ def require_sessions(url: str, busy_s: float) -> None:
     Each of two open connections must stay with one server process, and not share it with the other.
     """
     with open_postgresql(url, busy_s) as first, open_postgresql(url, busy_s) as second:
-        process_ids = [session.rows("SELECT pg_backend_pid()")[0][0] for session in (first, second, second, first)]
+        process_ids = [session.rows("SELECT pg_backend_pid() AS pid")[0]["pid"] for session in (first, second, second, first)]
     first_id, second_id, second_id_again, first_id_again = process_ids
     keeps_processes = first_id == first_id_again and second_id == second_id_again
     if not keeps_processes or first_id == second_id:

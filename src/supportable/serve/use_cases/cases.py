@@ -10,8 +10,6 @@ has added an entry since, the new one is refused, because the allowed actions de
 
 from collections.abc import Callable, Sequence
 from functools import partial
-from hashlib import sha256
-from sqlite3 import Row
 
 from starlette.responses import Response
 
@@ -38,7 +36,7 @@ from supportable.serve import clock
 from supportable.serve.access import visibility
 from supportable.serve.identifying import nodes
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
-from supportable.serve.storage import audit, replies
+from supportable.serve.storage import audit, case_records, keys, replies
 from supportable.serve.storage.people import everybody
 from supportable.serve.use_cases import components, deployments, entries, intake
 from supportable.serve.use_cases.questions import AS_OF
@@ -89,19 +87,12 @@ def _with_present_step(call: Call, store: CaseStore, row: CaseRow) -> CaseRow:
     return row._replace(summary={**row.summary, "next": step})
 
 
-def linked_deployments(call: Call) -> dict[str, str]:
-    """Return the id of the deployment for which each case was opened in the console. It is empty once that was deleted."""
-    rows = call.database.rows("SELECT case_id, deployment FROM case_systems WHERE tenant = 'local'")
-    return {row["case_id"]: row["deployment"] for row in rows}
-
-
 def list_assignees(call: Call) -> list[str]:
     """Return the possible owners of the requested case; on a team server, only people who may change it."""
     if call.console.settings.url:
         able = (person.who(call.console.settings.grants).acting("write") for person in everybody(call.database))
         return [who.person for who in able if visibility.sees_case(call.database, who, call.part("case"))]
-    signed_in = [row[0] for row in call.database.rows("SELECT DISTINCT person FROM keys WHERE tenant = 'local'")]
-    names = (*(str(row.summary.get("owner") or "") for row in list_visible(call)), *signed_in, call.who.person)
+    names = (*(str(row.summary.get("owner") or "") for row in list_visible(call)), *keys.list_holders(call.database), call.who.person)
     return sorted({name.casefold(): name for name in names if name}.values(), key=str.casefold)
 
 
@@ -173,11 +164,7 @@ def store_new(call: Call, deployment: str, open_in: Callable[[CaseStore], CaseFi
         call.database.begin()
         owner = deployments.owner_of(call, deployment)
         case = _cache_case(call, open_in(store))
-    call.database.write(
-        """INSERT INTO case_systems VALUES ('local', ?, ?, ?)
-        ON CONFLICT (tenant, case_id) DO UPDATE SET deployment = excluded.deployment, owner = excluded.owner""",
-        *(case.id, deployment, owner),
-    )
+    case_records.link(call.database, case.id, deployment, owner)
     call.audit(audit.CHANGE, f"Opened the case {case.id}")
     return case
 
@@ -288,18 +275,9 @@ def export(call: Call) -> Response:
 
 
 def _logged_download(call: Call, data: bytes, *, what: str, name: str) -> Response:
-    values = (call.part("case"), clock.now(), call.who.person, what, sha256(data).hexdigest())
-    insert = """INSERT INTO handed_out (tenant, case_id, at, person, what, digest, ordinal)
-        SELECT 'local', ?, ?, ?, ?, ?, coalesce(max(ordinal), 0) + 1 FROM handed_out WHERE tenant = 'local' AND case_id = ?"""
-    call.database.write(insert, *values, call.part("case"))
+    case_records.record_download(call.database, call.part("case"), data, person=call.who.person, what=what)
     call.audit(audit.EXPORT, f"Downloaded {name}")
     return download(data, name)
-
-
-def list_downloads(call: Call) -> Sequence[Row]:
-    """Return the download log of the requested case, newest first."""
-    query = "SELECT at, person, what, digest FROM handed_out WHERE tenant = 'local' AND case_id = ? ORDER BY ordinal DESC"
-    return call.database.rows(query, call.part("case"))
 
 
 def attached(call: Call) -> Response:

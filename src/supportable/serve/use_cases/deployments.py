@@ -11,7 +11,6 @@ from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 from itertools import takewhile
-from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.advisor import Advice
@@ -26,6 +25,7 @@ from supportable.plan.stages.unread_words import list_unread_words
 from supportable.serve import clock
 from supportable.serve.access import tokens, visibility
 from supportable.serve.identifying.identity import propose_deployment_name
+from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, changed_meanwhile
 from supportable.serve.renewing.deployment_answers import endings_of
 from supportable.serve.sources import combining, joining, live_sources
@@ -33,11 +33,11 @@ from supportable.serve.sources.changes import changes_between, is_same_state
 from supportable.serve.sources.disputes import DisputeSide, settle_disputes
 from supportable.serve.sources.entry_times import find_entry_times
 from supportable.serve.sources.program_edits import set_programs
-from supportable.serve.sources.readings import NAME_MAX, DeploymentStore, SavedDeployment
 from supportable.serve.standing import describe_overdue
 from supportable.serve.storage import audit, joined, reports, sources
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.knowledge import PROGRAMS_MAX, StoredEvidence, has_facts, with_deployment_name
+from supportable.serve.storage.readings import NAME_MAX, DeploymentStore, SavedDeployment, Step, history
 from supportable.serve.storage.summaries import with_end_of_answer
 from supportable.serve.use_cases import intake, merging
 from supportable.serve.use_cases.chosen_facts import join_chosen, read_chosen
@@ -102,22 +102,13 @@ def load_for_change(call: Call) -> SavedDeployment:
 
 def visible_names(call: Call) -> dict[str, str]:
     """Return the name of each listed deployment that the sender may see, by id and in the order of the ids."""
-    query = """SELECT id, name, owner FROM deployments
-        WHERE tenant = 'local' AND id NOT IN (SELECT name FROM joined_systems WHERE tenant = 'local' AND fleet = '') ORDER BY id"""
-    rows = call.database.rows(query)
-    return {deployment: name for deployment, name, owner in rows if visibility.sees_owner(call.who, owner)}
+    return {listed.id: listed.name for listed in store_for(call).list_unjoined() if visibility.sees_owner(call.who, listed.owner)}
 
 
 def owner_field(call: Call) -> Input:
     """Return the form field for an owner: free text, or a choice for somebody who is limited to some owners."""
     owners = call.who.acting("write").owners
     return OWNER._replace(choices={owner: owner for owner in owners}, default=owners[0], help="") if owners else OWNER
-
-
-def history(call: Call, deployment: str) -> Sequence[Row]:
-    """Return the readings of a deployment without their facts, newest first; `status` is the displayed status."""
-    columns = "SELECT number, at, person, how, name, status, headline, digest"
-    return call.database.rows(f"{columns} FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC", deployment)
 
 
 def advice_for(call: Call, evidence: StoredEvidence, *, as_of: str = "") -> Advice:
@@ -178,8 +169,8 @@ def _check_owner(call: Call, owner: str) -> str:
 
 def make_name_unique(call: Call, name: str, owner: str) -> str:
     """Return a name with the owner added if a deployment that the sender cannot see has it: names are unique across owners."""
-    others = call.database.rows("SELECT owner FROM deployments WHERE tenant = 'local' AND name = ?", name)
-    if all(visibility.sees_owner(call.who, other) for (other,) in others):
+    other = store_for(call).find_by_name(name)
+    if other is None or visibility.sees_owner(call.who, other.owner):
         return name
     return f"{name[:70]} ({owner[:40] or 'no owner'})"
 
@@ -303,7 +294,6 @@ def set_owner(call: Call, deployment: str, owner: str) -> None:
         if owner_of(call, name) != owner:
             tokens.hand_over(database, call.console.settings, name)
         sources.set_owner(database, name, owner)
-        database.write("UPDATE case_systems SET owner = ? WHERE tenant = 'local' AND deployment = ?", owner, name)
     live_sources.follow_rows(readings, stored.id)
     for name in deployment_ids:
         readings.store_answer(database, name, readings.advice_for(readings.load(name).known))
@@ -319,9 +309,9 @@ def delete(call: Call, deployment: str = "") -> None:
     # Delete this very deployment, and not the one that it is joined into: a program that removes its own upload must not delete more.
     stored = store_for(call).load(deployment or call.part("deployment"))
     has_rows = any(map(joined.is_row_in_use, joined.parts_of(call.database, stored.id)))
-    if not (deployment or has_rows):
+    if store_for(call).notify and not (deployment or has_rows):
         # Otherwise it stays listed: it was merged into another deployment, or its rows return.
-        store_for(call).announce_deletion(stored.id, f"{call.who.person} deleted it")
+        removals.record_deletion(call.database, sources.AnswerSource(deployment=stored.id), f"{call.who.person} deleted it")
     store_for(call).delete(stored.id)
     call.audit(audit.DELETION, f"Deleted the deployment “{stored.name}” with its history")
 
@@ -330,23 +320,23 @@ def current_statuses(call: Call, deployments: Sequence[str]) -> list[DeploymentS
     """Return the current status of deployments, skipping any that were deleted meanwhile."""
     statuses = []
     for deployment in deployments:
-        if rows := history(call, deployment):
-            key = (deployment, *rows[0], clock.today())
+        if rows := history(call.database, deployment):
+            key = (deployment, rows[0], clock.today())
             statuses.append(call.console.statuses.get(key, partial(_current_status, call, deployment, rows)))
     return statuses
 
 
-def _current_status(call: Call, deployment: str, rows: Sequence[Row]) -> DeploymentStatus:
-    stored = load(call, deployment, number=rows[0]["number"])
+def _current_status(call: Call, deployment: str, rows: Sequence[Step]) -> DeploymentStatus:
+    stored = load(call, deployment, number=rows[0].number)
     advice = advice_for(call, stored.known)
     answer = advice.answer
-    with_same_status = list(takewhile(lambda row: plain_status(row["status"]) == answer.status, rows))
+    with_same_status = list(takewhile(lambda row: plain_status(row.status) == answer.status, rows))
     since: str | None
     if with_same_status:
-        since = clock.day_of(with_same_status[-1]["at"])
+        since = clock.day_of(with_same_status[-1].at)
     else:
         # The status has changed since the last reading was written, though the facts have not.
-        since = _status_change_date(call, stored.known, after=clock.day_of(rows[0]["at"]), to=answer.status)
+        since = _status_change_date(call, stored.known, after=clock.day_of(rows[0].at), to=answer.status)
     return DeploymentStatus(
         id=stored.id,
         name=stored.name,

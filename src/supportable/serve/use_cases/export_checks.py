@@ -11,6 +11,7 @@ from pathlib import Path
 from supportable.errors import ErrorDetail
 from supportable.formatting.numbers import many, number
 from supportable.serve.refusals import Refusal
+from supportable.serve.storage import ownership
 from supportable.serve.storage.held import HoldReason
 from supportable.serve.storage.sources import StoredFleet
 from supportable.serve.web.calls import Call
@@ -79,8 +80,7 @@ def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *,
     with suspect_if_refused(HoldReason.UNREADABLE):
         size = _measure_export(call, fleet, uploads)
     count = size.systems
-    query = "SELECT coalesce(sum(systems), 0) FROM answers WHERE tenant = 'local' AND source = ?"
-    before = int(call.database.rows(query, fleet.source.id)[0][0])
+    before = sum(ownership.count_in_source(call.database, fleet.source).values())
     if not count:
         raise SuspectExport(HoldReason.EMPTY, [ErrorDetail(f"the export has no systems, and the fleet has {number(before)}")])
     if is_much_smaller(before, count):

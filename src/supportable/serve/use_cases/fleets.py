@@ -13,8 +13,7 @@ from collections.abc import Callable, Collection, Hashable, Mapping, Sequence
 from functools import partial
 from pathlib import PurePath
 from secrets import token_hex
-from sqlite3 import Row
-from typing import Any, NamedTuple
+from typing import Any
 
 from supportable.errors import ErrorDetail
 from supportable.files.strict_yaml import parse_yaml_tree
@@ -24,11 +23,12 @@ from supportable.fleet.inventory.formats.workbooks import WORKBOOK_SUFFIXES
 from supportable.formatting.words import joined as join_words
 from supportable.serve import clock
 from supportable.serve.notify import removals
-from supportable.serve.refusals import Refusal, not_found
+from supportable.serve.refusals import Refusal
 from supportable.serve.standing import describe_overdue
-from supportable.serve.storage import acceptances, audit, held, joined
-from supportable.serve.storage.fleet_secrets import hide_in_mapping, hide_in_profile, load_pseudonym_key
+from supportable.serve.storage import acceptances, audit, held, joined, saved_fleets
+from supportable.serve.storage.fleet_secrets import hide_in_mapping, load_pseudonym_key
 from supportable.serve.storage.held import HeldExport, HoldReason
+from supportable.serve.storage.saved_fleets import Fleet
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import AnswerSource, StoredFleet
 from supportable.serve.use_cases.export_checks import SuspectExport, check_export, suspect_if_refused
@@ -70,32 +70,9 @@ _REDUCED_NOTES = {"export": "reduced notes", "clusters": "reduced notes of clust
 """For each role of a file, the key in a fleet's profile that lists its columns of which only the releases are stored."""
 
 
-class Fleet(NamedTuple):
-    """`files` holds the name and digest of each file by role; `profile` holds the proposed mapping and each column's frequent values."""
-
-    id: str
-    name: str
-    at: str
-    mapping: str
-    profile: Mapping[str, Any]
-    files: Mapping[str, tuple[str, str]]
-
-
-def list_all(call: Call) -> Sequence[Row]:
-    """Return all fleets, ordered by id."""
-    return call.database.rows("SELECT id, name, at, person FROM fleets WHERE tenant = 'local' ORDER BY id")
-
-
 def load(call: Call, fleet: str = "") -> Fleet:
     """Return the requested or the given fleet."""
-    fleet = fleet or call.part("fleet")
-    query = "SELECT role, name, digest FROM fleet_files WHERE tenant = 'local' AND fleet = ? ORDER BY role"
-    files = {role: (name, digest) for role, name, digest in call.database.rows(query, fleet)}
-    row = call.database.row("SELECT * FROM fleets WHERE tenant = 'local' AND id = ?", fleet)
-    if row is None:
-        raise not_found("fleet")
-    mapping, profile = hide_in_mapping(row["mapping"]), hide_in_profile(json.loads(row["looks"]))
-    return Fleet(id=row["id"], name=row["name"], at=row["at"], mapping=mapping, profile=profile, files=files)
+    return saved_fleets.load(call.database, fleet or call.part("fleet"))
 
 
 def prepare_uploads(call: Call, sheet: str | None, mapping: str) -> dict[str, Any]:
@@ -140,9 +117,7 @@ def create(call: Call) -> Fleet:
     mapping = _with_named_sheet(call, call.given.get("mapping", ""))
     inspection = prepare_uploads(call, call["sheet"] or _find_sheet_name(mapping), mapping)
     name = call["name"] or PurePath(call["export"].path.name).stem
-    new = call.database.find_free_id("fleets", name=name)
-    values = (new, name, clock.now(), call.who.person, inspection["proposed"], json.dumps(inspection))
-    call.database.write("INSERT INTO fleets VALUES ('local', ?, ?, ?, ?, ?, ?)", *values)
+    new = saved_fleets.create(call.database, name, person=call.who.person, mapping=inspection["proposed"], profile=inspection)
     _store_uploads(call, new)
     return _finish_change(call, new, mapping=mapping, roles=list(_uploads(call)), inspection={})
 
@@ -260,10 +235,7 @@ def _confirm(call: Call, fleet: Fleet, mapping: str) -> Fleet:
 
 def _store_uploads(call: Call, fleet: str) -> None:
     for role, upload in _uploads(call).items():
-        key = (fleet, role)
-        call.database.write("DELETE FROM fleet_files WHERE tenant = 'local' AND fleet = ? AND role = ?", *key)
-        insert = "INSERT INTO fleet_files VALUES ('local', ?, ?, ?, ?, ?)"
-        call.database.write_file(insert, *key, upload.path.name, upload.digest, file=upload.path, into=("fleet_files", "data"))
+        saved_fleets.replace_file(call.database, fleet, role, upload.path, upload.digest)
 
 
 def _check_files(files: Mapping[str, tuple[str, str]], mapping: str) -> None:
@@ -279,12 +251,10 @@ def _finish_change(call: Call, fleet: str, *, mapping: str, roles: Sequence[str]
     mapping = hide_in_mapping(mapping)
     _check_files(saved.files, mapping)
     if "export" in roles:
-        call.database.write("UPDATE fleets SET at = ?, person = ? WHERE tenant = 'local' AND id = ?", clock.now(), call.who.person, fleet)
+        saved_fleets.record_sender(call.database, fleet, call.who.person)
     has_new_mapping = bool(mapping) and mapping != saved.mapping
     if roles or has_new_mapping:
-        profile = json.dumps({**saved.profile, **inspection})
-        statement = "UPDATE fleets SET mapping = ?, looks = ? WHERE tenant = 'local' AND id = ?"
-        call.database.write(statement, mapping or saved.mapping, profile, fleet)
+        saved_fleets.set_mapping(call.database, fleet, mapping or saved.mapping, {**saved.profile, **inspection})
         _recheck(call, fleet)
     sent = [*roles, "mapping"] if mapping else roles
     call.audit(audit.CHANGE, f"Fleet “{saved.name}”: saved its {' and '.join(sent)}")
@@ -296,8 +266,7 @@ def delete(call: Call) -> None:
     call.database.begin()
     if call.console.settings.notifications:
         removals.record_deletion(call.database, AnswerSource(fleet=call.part("fleet")), f"{call.who.person} deleted its fleet")
-    if not call.database.write("DELETE FROM fleets WHERE tenant = 'local' AND id = ?", call.part("fleet")):
-        raise not_found("fleet")
+    saved_fleets.delete(call.database, call.part("fleet"))
     call.audit(audit.DELETION, f"Deleted the fleet {call.part('fleet')} with its files")
     _recheck(call, call.part("fleet"))
 

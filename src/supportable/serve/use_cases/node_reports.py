@@ -27,10 +27,10 @@ from supportable.serve.sources.entered_facts import give_way_to_report
 from supportable.serve.sources.entry_times import find_entry_times
 from supportable.serve.sources.membership import Membership, Placement, decide_membership, mentions_cluster
 from supportable.serve.sources.older_reports import current_facts_of_report, without_outdated_programs
-from supportable.serve.sources.readings import NAME_MAX, SavedDeployment, SourceStep
 from supportable.serve.storage import audit, joined, keys, refused_reports, reports
 from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.knowledge import ITEMS_MAX, StoredEvidence, evidence_from_json, has_facts
+from supportable.serve.storage.readings import NAME_MAX, SavedDeployment, SourceStep
 from supportable.serve.storage.refused_reports import RefusedReport
 from supportable.serve.storage.reports import StoredReport
 from supportable.serve.use_cases import deployments
@@ -116,8 +116,8 @@ def _deployment_for(call: Call, scope: keys.TokenScope, node: str, sent: StoredE
 def _find_created_deployment(call: Call, scope: keys.TokenScope) -> str:
     """Return the deployment that a token was to create, if somebody has created it for the same owner since."""
     name = deployments.make_name_unique(call, scope.new_deployment, scope.owner)
-    query = "SELECT id FROM deployments WHERE tenant = 'local' AND name = ? AND owner = ?"
-    return next((str(row[0]) for row in call.database.rows(query, name, scope.owner)), "")
+    created = deployments.store_for(call).find_by_name(name)
+    return created.id if created and created.owner == scope.owner else ""
 
 
 def _decide_placement(call: Call, token: keys.AccessKey, stored: SavedDeployment, report: StoredReport, sent: StoredEvidence) -> Placement:
@@ -176,7 +176,7 @@ def _name_after_cluster(call: Call, stored: SavedDeployment, sent: StoredEvidenc
     """Give a machine's deployment the name of the cluster that it has formed, unless somebody chose its name."""
     before, cluster = stored.known.reading.deployment, identity_of(sent.reading.deployment).cluster[:NAME_MAX]
     is_generated = not identity_of(before).cluster and stored.name == propose_deployment_name(before)
-    if cluster and is_generated and not deployments.store_for(call).is_name_taken(cluster):
+    if cluster and is_generated and not deployments.store_for(call).find_by_name(cluster):
         return stored._replace(name=cluster)
     return stored
 

@@ -16,8 +16,8 @@ from supportable.serve.refusals import Refusal
 from supportable.serve.sources.combining import with_deployment
 from supportable.serve.sources.program_changes import identify_program, list_missing
 from supportable.serve.sources.program_edits import set_programs
-from supportable.serve.sources.readings import SavedDeployment
 from supportable.serve.storage.knowledge import StoredEvidence
+from supportable.serve.storage.readings import SavedDeployment
 from supportable.serve.use_cases import deployments
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Input

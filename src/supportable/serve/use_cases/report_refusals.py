@@ -10,9 +10,9 @@ from supportable.serve import clock
 from supportable.serve.access import tokens
 from supportable.serve.identifying.identity import ClusterIdentity
 from supportable.serve.refusals import Refusal
-from supportable.serve.sources.readings import system_id_of
 from supportable.serve.storage import events, keys, refused_reports, reports, sources
 from supportable.serve.storage.answers import owner_label
+from supportable.serve.storage.readings import system_id_of
 from supportable.serve.storage.refused_reports import RefusedReport
 from supportable.serve.storage.reports import StoredReport
 from supportable.serve.use_cases import deployments

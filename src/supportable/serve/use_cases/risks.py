@@ -13,9 +13,9 @@ from supportable.serve import clock
 from supportable.serve.access import visibility
 from supportable.serve.notify.returned_risks import list_returned_risks
 from supportable.serve.refusals import Refusal, not_found, with_problems
-from supportable.serve.sources.readings import system_id_of
-from supportable.serve.storage import acceptances, audit, events, joined, selection
+from supportable.serve.storage import acceptances, audit, events, joined, names, selection
 from supportable.serve.storage.acceptances import Acceptance
+from supportable.serve.storage.readings import system_id_of
 from supportable.serve.storage.selection import AnsweredSystem
 from supportable.serve.storage.summaries import TERM_MAX, StoredProblem, summarise_problem, to_filter_term
 from supportable.serve.use_cases import systems
@@ -151,10 +151,10 @@ def _build_risk(call: Call, acceptance: Acceptance) -> AcceptedRisk:
     if acceptance.system:
         affected = affected._replace(ids=(acceptance.system,))
     count = sum(selection.count_statuses(call.database, affected).values())
-    row = call.database.row("SELECT name, owner FROM systems WHERE tenant = 'local' AND id = ?", acceptance.system)
-    if row is None or (call.who.owners is not None and row["owner"] not in call.who.owners):
+    system = names.with_id(call.database, acceptance.system)
+    if system is None or (call.who.owners is not None and system.owner not in call.who.owners):
         return AcceptedRisk(acceptance, count, "")
-    return AcceptedRisk(acceptance, count, row["name"], None if row["owner"] == acceptance.owner else row["owner"])
+    return AcceptedRisk(acceptance, count, system.name, None if system.owner == acceptance.owner else system.owner)
 
 
 def _describe_scope(risk: AcceptedRisk) -> str:

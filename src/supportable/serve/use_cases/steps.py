@@ -7,7 +7,6 @@ reverts those changes of step 2 that step 3 left alone.
 from collections.abc import Iterator, Sequence
 from functools import cache
 from itertools import islice
-from sqlite3 import Row
 from typing import NamedTuple
 
 from supportable.serve.access import tokens
@@ -16,8 +15,8 @@ from supportable.serve.refusals import Refusal
 from supportable.serve.sources import joining, live_sources
 from supportable.serve.sources.changes import FactChange, changes_between, is_same_state, revert_step
 from supportable.serve.sources.entry_times import find_entry_times
-from supportable.serve.sources.readings import SavedDeployment, SourceStep
 from supportable.serve.storage.knowledge import StoredEvidence
+from supportable.serve.storage.readings import SavedDeployment, SourceStep, Step, history
 from supportable.serve.use_cases import deployments, merging
 from supportable.serve.use_cases.waivers import with_waiver
 from supportable.serve.web.calls import Call
@@ -33,7 +32,7 @@ _NOT_UNDONE = (SourceStep.IMPORTED, SourceStep.OVERDUE, SourceStep.JOINED, Sourc
 class HistoryStep(NamedTuple):
     """A history row with its changes. The first step has none."""
 
-    row: Row
+    row: Step
     changes: Sequence[FactChange]
     can_be_undone: bool = True
 
@@ -46,21 +45,21 @@ class LikelyDuplicate(NamedTuple):
     why: str
 
 
-def with_changes(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> list[HistoryStep]:
+def with_changes(call: Call, stored: SavedDeployment, rows: Sequence[Step]) -> list[HistoryStep]:
     """Return rows of the history, each with what it changed."""
     known = cache(lambda number: deployments.load(call, stored.id, number=number).known)
     steps = []
     for row in rows:
-        after, before = known(row["number"]), known(max(1, row["number"] - 1))
+        after, before = known(row.number), known(max(1, row.number - 1))
         has_effect = not is_same_state(revert_step(stored.known, before=before, after=after), stored.known)
-        steps.append(HistoryStep(row, changes_between(before, after), has_effect and row["how"] not in _NOT_UNDONE))
+        steps.append(HistoryStep(row, changes_between(before, after), has_effect and row.how not in _NOT_UNDONE))
     return steps
 
 
-def active_answers(call: Call, stored: SavedDeployment, rows: Sequence[Row]) -> Iterator[HistoryStep]:
+def active_answers(call: Call, stored: SavedDeployment, rows: Sequence[Step]) -> Iterator[HistoryStep]:
     """Yield the latest answers and corrections that can still be undone, each with the changes that undo would revert."""
-    for row in islice((row for row in rows if row["how"] in ("answered", "corrected")), _ANSWERS_SHOWN):
-        if changes := changes_between(_without_step(call, stored, row["number"]), stored.known):
+    for row in islice((row for row in rows if row.how in ("answered", "corrected")), _ANSWERS_SHOWN):
+        if changes := changes_between(_without_step(call, stored, row.number), stored.known):
             yield HistoryStep(row, changes)
 
 
@@ -74,7 +73,7 @@ def undo(call: Call) -> SavedDeployment:
     stored, number = deployments.load_for_change(call), call["step"]
     if not 1 < number <= stored.number:
         raise Refusal(422, f"step {number} cannot be undone", "specify a step of the history other than the first")
-    how = next(row["how"] for row in deployments.history(call, stored.id) if row["number"] == number)
+    how = next(row.how for row in history(call.database, stored.id) if row.number == number)
     if how in _NOT_UNDONE:
         raise Refusal(409, f"step {number} came from the sources of this deployment", "correct a fact, or split or join under Sources")
     known = _without_step(call, stored, number)
@@ -97,19 +96,13 @@ def find_duplicates(call: Call, stored: SavedDeployment) -> list[LikelyDuplicate
     names = [name for name in (*list(identity.nodes)[:_CANDIDATES_MAX], identity.cluster) if name]
     if stored.number > 1 or not names:
         return []
-    # The text of the readings narrows them down, so that few are parsed; those with most of the names come first.
-    shared = " + ".join(["CAST(lower(r.known) LIKE lower(?) AS INTEGER)"] * len(names))
-    query = f"""SELECT id FROM (
-            SELECT d.id, d.ordinal, {shared} AS shared FROM deployments AS d
-            JOIN readings AS r ON (r.tenant, r.deployment, r.number) = (d.tenant, d.id, d.number)
-            WHERE d.tenant = 'local' AND d.ordinal < (SELECT ordinal FROM deployments WHERE tenant = d.tenant AND id = ?)
-        ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
-    rows = call.database.rows(query, *(f'%"{name}%' for name in names), stored.id, _CANDIDATES_MAX)
-    visible = deployments.visible_names(call) if rows else {}
+    # The text of the readings narrows them down, so that few are parsed.
+    candidates = deployments.store_for(call).find_earlier_mentions(stored.id, names, limit=_CANDIDATES_MAX)
+    visible = deployments.visible_names(call) if candidates else {}
     similar = []
-    for row in rows:
-        if row["id"] in visible:
-            other = deployments.load(call, row["id"])
+    for candidate in candidates:
+        if candidate in visible:
+            other = deployments.load(call, candidate)
             similarity = compare_identities(identity, identity_of(other.known.reading.deployment))
             if similarity:
                 similar.append(LikelyDuplicate(other.id, other.name, similarity.why))

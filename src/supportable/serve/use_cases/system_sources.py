@@ -24,10 +24,10 @@ from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.sources import combining, joining, live_sources, matching
 from supportable.serve.sources.matching import JoinOffer
 from supportable.serve.sources.program_changes import identify_program
-from supportable.serve.sources.readings import SavedDeployment, SourceStep, system_id_of
 from supportable.serve.storage import audit, joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.names import NamedSystem
+from supportable.serve.storage.readings import SavedDeployment, SourceStep, history, system_id_of
 from supportable.serve.storage.selection import AnsweredSystem
 from supportable.serve.use_cases import deployments, node_reports, report_refusals
 from supportable.serve.use_cases.fact_rows import FactRow
@@ -87,23 +87,22 @@ def find_visible_system(call: Call, system: str) -> NamedSystem:
 
 def sources_of_row(call: Call, row: NamedSystem | AnsweredSystem) -> list[SystemSource]:
     """Return the one source of a row."""
-    readings = deployments.store_for(call)
-    part = live_sources.load_current_row(readings, joined.JoinedPart(row.id, "", row.fleet, row.name, row.owner))
+    part = joined.load_current_row(call.database, joined.JoinedPart(row.id, "", row.fleet, row.name, row.owner))
     return [] if part is None else [_describe_row(call, part)]
 
 
 def _describe_row(call: Call, part: joined.JoinedPart) -> SystemSource:
     origin = origin_of(row_source(part.export, part.name, fleet=part.fleet))
-    fleet = live_sources.fleet_name(deployments.store_for(call), part.fleet)
+    fleet = live_sources.fleet_name(call.database, part.fleet)
     return SystemSource(EXPORT, part.system, fleet, part.seen_at, part.missing, part.name, origin)
 
 
 def sources_of(call: Call, stored: SavedDeployment) -> list[SystemSource]:
     """Return the sources of a deployment, from the top: people, the nodes, exports. A member that has never reported is among them."""
     database = call.database
-    by_people = [step for step in deployments.history(call, stored.id) if step["how"] not in tuple(SourceStep)]
+    by_people = [step for step in history(call.database, stored.id) if step.how not in tuple(SourceStep)]
     has_own = any(combining.list_stated_facts(combining.without_live_facts(stored.known).reading.deployment))
-    sources = [SystemSource(PEOPLE, "", step["person"], step["at"]) for step in by_people[:1] if has_own]
+    sources = [SystemSource(PEOPLE, "", step.person, step.at) for step in by_people[:1] if has_own]
     reported = reports.of_deployment(database, stored.id)
     for node in sorted({*reported, *node_names(stored.known.reading.deployment)} if reported else ()):
         heard_at, overdue = (reported[node].heard_at, reported[node].overdue) if node in reported else ("", False)
@@ -112,8 +111,8 @@ def sources_of(call: Call, stored: SavedDeployment) -> list[SystemSource]:
         if part.fleet:
             sources.append(_describe_row(call, part))
         else:
-            last = deployments.history(call, part.name)[0]
-            sources.append(SystemSource(DEPLOYMENT, part.system, last["name"], last["at"]))
+            last = history(call.database, part.name)[0]
+            sources.append(SystemSource(DEPLOYMENT, part.system, last.name, last.at))
     return sources
 
 
@@ -184,12 +183,12 @@ def _find_who_added(
         return list_parts(deployments.load(call, stored.id, number=number).known.reading.deployment)
 
     sources: dict[_FactKey, SystemSource] = {}
-    steps = [step for step in deployments.history(call, stored.id) if step["how"] not in _ADDING_NOTHING]
+    steps = [step for step in history(call.database, stored.id) if step.how not in _ADDING_NOTHING]
     current = parts_after(stored.number)
     for step in steps[:_STEPS_SEARCHED]:
-        before = parts_after(step["number"] - 1) if step["number"] > 1 else {}
-        after = parts_after(step["number"])
-        source = SystemSource(PEOPLE, "", step["person"], step["at"], detail=step["how"])
+        before = parts_after(step.number - 1) if step.number > 1 else {}
+        after = parts_after(step.number)
+        source = SystemSource(PEOPLE, "", step.person, step.at, detail=step.how)
         added = {place: source for place, fact in current.items() if fact == after.get(place) and fact != before.get(place)}
         sources = added | sources  # The newest step comes first, and wins.
     return sources

@@ -20,12 +20,12 @@ from supportable.serve.identifying.citations import row_source
 from supportable.serve.refusals import Refusal, not_found
 from supportable.serve.renewing.renewal import PendingCheck
 from supportable.serve.sources import joining, live_sources
-from supportable.serve.sources.readings import SourceStep, system_id_of
 from supportable.serve.standing import current_cutoffs
 from supportable.serve.storage import audit, held, joined, names, selection
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.knowledge import StoredEvidence
 from supportable.serve.storage.orders import count_columns
+from supportable.serve.storage.readings import SourceStep, system_id_of
 from supportable.serve.storage.selection import CURRENT, OVERDUE, AnsweredSystem, Selection
 from supportable.serve.storage.summaries import CHANGE_KINDS, OPEN_STATUSES, STATUSES
 from supportable.serve.use_cases import deployments, fleets

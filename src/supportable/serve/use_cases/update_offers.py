@@ -13,10 +13,10 @@ from tempfile import TemporaryDirectory
 
 from supportable.formatting.numbers import many, number
 from supportable.serve import clock
-from supportable.serve.storage import audit, held
+from supportable.serve.storage import audit, held, saved_fleets
 from supportable.serve.storage.held import HeldExport, HoldReason
+from supportable.serve.storage.saved_fleets import Fleet
 from supportable.serve.use_cases import fleets
-from supportable.serve.use_cases.fleets import Fleet
 from supportable.serve.web.calls import Call
 from supportable.serve.web.inputs import Upload
 from supportable.serve.work import fleet_tasks
@@ -26,7 +26,7 @@ UPDATE, NEW_FLEET = "update", "new"
 
 def make_offer(call: Call) -> str:
     """Hold the uploaded export for the fleet that it resembles, and return that fleet's id. Return "" if there is none."""
-    if not fleets.list_all(call):
+    if not saved_fleets.list_all(call.database):
         return ""
     task = partial(fleet_tasks.find_similar_fleet, call.console.folder.database, call["export"].path, call["sheet"] or None)
     similar = call.console.readers.start(task).result()

@@ -31,6 +31,7 @@ from supportable.facts.third_party import components_of
 from supportable.names import issuer_name
 from supportable.names.keys import label
 from supportable.serve import clock
+from supportable.serve.storage import case_records
 from supportable.serve.use_cases import cases, components, deployments, entries, letters
 from supportable.serve.use_cases.intake import EVIDENCE_MAX
 from supportable.serve.views.case_form import entry_form, with_names
@@ -226,7 +227,7 @@ def _hand_over_page(call: Call) -> Response:
         packet=(with_names(recipient, case)._replace(default=case.component.party, help=""), keep_names, omit_typed_text),
         typed_text=typed_text,
         ticket=(_TICKET_SYSTEM, *_TICKET_DETAILS),
-        log=cases.list_downloads(call),
+        log=case_records.list_downloads(call.database, call.part("case")),
         verified=verified,
     )
 

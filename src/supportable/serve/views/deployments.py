@@ -11,7 +11,6 @@ import json
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from functools import partial
-from sqlite3 import Row
 from typing import Any
 
 from starlette.responses import Response
@@ -23,10 +22,10 @@ from supportable.serve import clock
 from supportable.serve.access import owner_names
 from supportable.serve.refusals import not_found
 from supportable.serve.sources.disputes import list_disputes
-from supportable.serve.sources.readings import SavedDeployment, system_id_of
 from supportable.serve.standing import describe_overdue
-from supportable.serve.storage import joined
+from supportable.serve.storage import case_records, joined
 from supportable.serve.storage.knowledge import with_programs
+from supportable.serve.storage.readings import SavedDeployment, Step, history, system_id_of
 from supportable.serve.storage.sources import AnswerSource
 from supportable.serve.use_cases import (
     cases,
@@ -132,7 +131,7 @@ def frame_values(call: Call, stored: SavedDeployment) -> dict[str, Any]:
     # The template tells three cases apart: `None` after no form, `False` if a form changed nothing, and else the new step.
     saved: object = False if call.sent.get("saved") == _NOTHING else None
     if call.sent.get("saved") == str(stored.number) and not call.refused:
-        (saved,) = steps.with_changes(call, stored, deployments.history(call, stored.id)[:1])
+        (saved,) = steps.with_changes(call, stored, history(call.database, stored.id)[:1])
     tab = call.request.url.path.rpartition("/")[2]
     return {"stored": stored, "current": current, "lost_at": lost_at, "saved": saved, "tab": tab if tab in _TABS else ""}
 
@@ -149,11 +148,11 @@ def _evidence_folder(stored: SavedDeployment) -> str | None:
 def _deployment_page(call: Call, deployment: str = "") -> Response:
     """Show the answer for the requested deployment, or for the given one."""
     stored = deployments.load(call, deployment)
-    history = deployments.history(call, stored.id)
-    related_cases = _cases_about(call, stored, history)
+    own_steps = history(call.database, stored.id)
+    related_cases = _cases_about(call, stored, own_steps)
     advice = deployments.todays_advice(call, stored.known, AnswerSource(deployment=stored.id))
     values = answer_values(call.console.advisor, advice, _form_target(stored))
-    answers = list(steps.active_answers(call, stored, history))
+    answers = list(steps.active_answers(call, stored, own_steps))
     # Two kinds of probable duplicates: deployments to merge with (`matches`), and other systems to join (`offers`).
     matches = steps.find_duplicates(call, stored)
     system = system_id_of(stored.id)
@@ -183,16 +182,16 @@ def _deployment_page(call: Call, deployment: str = "") -> Response:
     )
 
 
-def _cases_about(call: Call, stored: SavedDeployment, history: Iterable[Row]) -> list[CaseRow]:
+def _cases_about(call: Call, stored: SavedDeployment, own_steps: Iterable[Step]) -> list[CaseRow]:
     """Return the support cases about a deployment, or about one that is joined into it."""
-    ids, all_steps = {stored.id}, list(history)
+    ids, all_steps = {stored.id}, list(own_steps)
     for part in joined.parts_of(call.database, stored.id):
         if not part.fleet:
             ids.add(part.name)
-            all_steps += deployments.history(call, part.name)
-    names = {step["name"] for step in all_steps}
-    first_saved = min(step["at"] for step in all_steps)
-    deployment_by_case = cases.linked_deployments(call)
+            all_steps += history(call.database, part.name)
+    names = {step.name for step in all_steps}
+    first_saved = min(step.at for step in all_steps)
+    deployment_by_case = case_records.linked_deployments(call.database)
 
     def is_about_it(row: CaseRow) -> bool:
         if linked := deployment_by_case.get(row.case):
@@ -238,7 +237,7 @@ def _evidence_tab(call: Call) -> Response:
     values = {"facts": facts, "earlier": earlier, "target": target, "folder": _evidence_folder(stored), "fact_sources": fact_sources}
     values |= _program_values(call, stored, is_current=not earlier)
     if earlier:
-        values["step"] = next(row for row in deployments.history(call, stored.id) if row["number"] == earlier)
+        values["step"] = next(row for row in history(call.database, stored.id) if row.number == earlier)
     return show(call, "deployment_evidence", fields=(FILES, _TEXT, *ADDING_INPUTS), **values, **frame_values(call, stored))
 
 
@@ -254,7 +253,7 @@ def _program_values(call: Call, stored: SavedDeployment, *, is_current: bool) ->
 
 def _history_tab(call: Call) -> Response:
     stored, page = deployments.load(call), call.given.get("page", 1)
-    rows = deployments.history(call, stored.id)[(page - 1) * ROWS_PER_PAGE : page * ROWS_PER_PAGE]
+    rows = history(call.database, stored.id)[(page - 1) * ROWS_PER_PAGE : page * ROWS_PER_PAGE]
     return show(call, "deployment_history", steps=steps.with_changes(call, stored, rows), page=page, **frame_values(call, stored))
 
 

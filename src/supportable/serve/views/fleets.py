@@ -18,12 +18,13 @@ from supportable.fleet.inventory.mapping.load import list_choices, read_mapping
 from supportable.serve import clock, standing
 from supportable.serve.refusals import Refusal, changed_meanwhile, with_problems
 from supportable.serve.renewing.renewal import PendingCheck
-from supportable.serve.storage import group_counts, selection, sources
+from supportable.serve.storage import group_counts, saved_fleets, selection, sources
 from supportable.serve.storage.held import HeldExport, HoldReason
+from supportable.serve.storage.saved_fleets import Fleet
 from supportable.serve.storage.summaries import QUESTION
 from supportable.serve.use_cases import fleets, plans, systems, update_offers
 from supportable.serve.use_cases.export_checks import SuspectExport
-from supportable.serve.use_cases.fleets import CLUSTERS, CONFIRM, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, SHEET, UNTIL, Fleet
+from supportable.serve.use_cases.fleets import CLUSTERS, CONFIRM, EXPORT, EXPORT_MAX, HELD_DECISION, MAPPING, NAME, SHEET, UNTIL
 from supportable.serve.use_cases.plan_options import read_until
 from supportable.serve.use_cases.update_offers import NEW_FLEET, UPDATE
 from supportable.serve.views import overview
@@ -45,7 +46,7 @@ _FORMATS = {"check": ("html", "json", "xlsx"), "forecast": ("html", "json", "ics
 def _list_page(call: Call) -> Response:
     values = overview.progress_values(call, wait=False)
     counts = group_counts.by_fleet(call.database, systems.make_selection(call, {}))
-    return show(call, "fleets", rows=fleets.list_all(call), counts=counts, fields=_UPLOAD_INPUTS, **values)
+    return show(call, "fleets", rows=saved_fleets.list_all(call.database), counts=counts, fields=_UPLOAD_INPUTS, **values)
 
 
 def _create(call: Call) -> Response:

@@ -27,7 +27,7 @@ from supportable.formatting.words import capitalised
 from supportable.names.atoms import squash_name
 from supportable.names.keys import label
 from supportable.serve.refusals import Refusal
-from supportable.serve.use_cases.fleets import Fleet
+from supportable.serve.storage.saved_fleets import Fleet
 from supportable.serve.web.inputs import Input
 
 TOPICS_OFFERED, FIELDS_OFFERED = 20, 4

@@ -19,11 +19,11 @@ from supportable.serve.access import owner_names
 from supportable.serve.access.visibility import sees_owner
 from supportable.serve.sources import matching
 from supportable.serve.standing import Standing
-from supportable.serve.storage import changes, group_counts, selection, trend
+from supportable.serve.storage import changes, group_counts, saved_fleets, selection, trend
 from supportable.serve.storage.selection import AnsweredSystem, Selection, Tally
 from supportable.serve.storage.summaries import END, RISK, STATUSES
 from supportable.serve.storage.trend import Counts
-from supportable.serve.use_cases import cases, fleets, systems
+from supportable.serve.use_cases import cases, systems
 from supportable.serve.use_cases.support_calendar import affected_by
 from supportable.serve.views.filters import describe_filters
 from supportable.serve.views.frame import show
@@ -142,7 +142,7 @@ def problems(call: Call, chosen: Selection) -> list[Tally]:
 def progress_values(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any]:
     """Return the checks that are running or have failed, and the names of the fleets that the user may see, for the macro `progress`."""
     pending = systems.list_pending(call, fleet, wait=wait)
-    names = {row["id"]: row["name"] for row in fleets.list_all(call)}
+    names = {fleet.id: fleet.name for fleet in saved_fleets.list_all(call.database)}
     if call.who.owners is not None:
         names = {fleet: names[fleet] for fleet in selection.by_fleet(call.database, systems.make_selection(call, {})) if fleet in names}
     return {"pending": pending, "fleet_names": names}

@@ -38,8 +38,7 @@ from supportable.fleet.rows.normal_form import KEY
 from supportable.fleet.workbooks.system_names import list_machines
 from supportable.formatting.numbers import many
 from supportable.policy.question import PolicyQuery
-from supportable.serve.refusals import changed_meanwhile
-from supportable.serve.storage import names, selection
+from supportable.serve.storage import names, saved_fleets, selection
 from supportable.serve.storage.acceptances import AcceptedRisks
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.fleet_secrets import load_pseudonym_key
@@ -228,11 +227,8 @@ def write_fleet_files(fleet: StoredFleet, question: PolicyQuery, uploads: Mappin
         for name, digest in fleet.files:
             if uploads and digest in uploads:
                 shutil.copyfile(uploads[digest], name)
-                continue
-            row = database.row("SELECT data FROM fleet_files WHERE tenant = 'local' AND digest = ? LIMIT 1", digest)
-            if row is None:
-                raise changed_meanwhile("fleet")
-            Path(name).write_bytes(row[0])
+            else:
+                Path(name).write_bytes(saved_fleets.read_file(database, digest))
         check_mapping(fleet.mapping, dict(fleet.files))
         # Secret cells are shown as pseudonyms, made with a stored key. Loading it may write, which `measure_export` (the caller with
         # `uploads`) must not do while its request waits. It shows no names, so a random key will do.

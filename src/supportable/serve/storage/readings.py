@@ -4,7 +4,7 @@ A *deployment* is one saved cluster or machine. Its history is a sequence of *re
 they were after one step. An upload writes reading 1, a correction reading 2, and the last reading is the current state.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from enum import StrEnum
 from hashlib import sha256
 from itertools import count
@@ -13,7 +13,6 @@ from typing import NamedTuple
 from supportable.advisor import Advice, Advisor
 from supportable.formatting.status import shown_status
 from supportable.serve import clock
-from supportable.serve.notify import removals
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
 from supportable.serve.storage import collection_dates, joined, keys
 from supportable.serve.storage.answers import system_id
@@ -46,6 +45,33 @@ class SavedDeployment(NamedTuple):
     number: int
     digest: str
     known: StoredEvidence
+
+
+class Step(NamedTuple):
+    """A reading without its facts, as the history lists it. `status` is the displayed status."""
+
+    number: int
+    at: str
+    person: str
+    how: str
+    name: str
+    status: str
+    headline: str
+    digest: str
+
+
+class ListedDeployment(NamedTuple):
+    """A deployment without its facts; `owner` is empty for none."""
+
+    id: str
+    name: str
+    owner: str
+
+
+def history(database: Database, deployment: str) -> list[Step]:
+    """Return the steps of a deployment, newest first."""
+    columns = "SELECT number, at, person, how, name, status, headline, digest"
+    return database.records(Step, f"{columns} FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC", deployment)
 
 
 def system_id_of(deployment: str) -> str:
@@ -90,17 +116,41 @@ class DeploymentStore(NamedTuple):
         return part.deployment if part else deployment
 
     def count_deployments(self) -> int:
-        return int(self.database.rows("SELECT count(*) FROM deployments WHERE tenant = 'local'")[0][0])
+        return int(self.database.rows("SELECT count(*) AS total FROM deployments WHERE tenant = 'local'")[0]["total"])
 
-    def is_name_taken(self, name: str, *, except_by: str = "") -> bool:
-        """Whether a deployment of any owner has a name."""
-        query = "SELECT 1 FROM deployments WHERE tenant = 'local' AND name = ? AND id != ?"
-        return self.database.row(query, name, except_by) is not None
+    def list_unjoined(self) -> list[ListedDeployment]:
+        """Return the deployments that are not joined into another, ordered by id."""
+        query = """SELECT id, name, owner FROM deployments
+            WHERE tenant = 'local' AND id NOT IN (SELECT name FROM joined_systems WHERE tenant = 'local' AND fleet = '') ORDER BY id"""
+        return self.database.records(ListedDeployment, query)
+
+    def find_by_name(self, name: str) -> ListedDeployment | None:
+        """Return the deployment, of any owner, that has a name."""
+        query = "SELECT id, name, owner FROM deployments WHERE tenant = 'local' AND name = ?"
+        return next(iter(self.database.records(ListedDeployment, query, name)), None)
+
+    def find_earlier_mentions(self, deployment: str, names: Sequence[str], *, limit: int) -> list[str]:
+        """Return the earlier deployments whose stored text has some of these names, those with the most first."""
+        shared = " + ".join(["CAST(lower(r.known) LIKE lower(?) AS INTEGER)"] * len(names))
+        query = f"""SELECT id FROM (
+                SELECT d.id, d.ordinal, {shared} AS shared FROM deployments AS d
+                JOIN readings AS r ON (r.tenant, r.deployment, r.number) = (d.tenant, d.id, d.number)
+                WHERE d.tenant = 'local' AND d.ordinal < (SELECT ordinal FROM deployments WHERE tenant = d.tenant AND id = ?)
+            ) AS earlier WHERE shared > 0 ORDER BY shared DESC, ordinal LIMIT ?"""  # noqa: S608 - only placeholders are joined
+        return [row["id"] for row in self.database.rows(query, *(f'%"{name}%' for name in names), deployment, limit)]
+
+    def is_used_by_people(self, deployment: str) -> bool:
+        """Whether a person has written a step of a deployment's history, or a support case or a token refers to it."""
+        query = """
+            SELECT 1 FROM readings WHERE tenant = 'local' AND deployment = ? AND how != ? AND person != ''
+            UNION ALL SELECT 1 FROM case_systems WHERE tenant = 'local' AND deployment = ?
+            UNION ALL SELECT 1 FROM keys WHERE tenant = 'local' AND deployment = ?"""
+        return self.database.row(query, deployment, SourceStep.IMPORTED.value, deployment, deployment) is not None
 
     def find_free_name(self, name: str) -> str:
         """Return a name that no deployment has: "web", or else "web 2", "web 3" and so on."""
         candidate, numbers = name[:NAME_MAX], count(2)
-        while self.is_name_taken(candidate):
+        while self.find_by_name(candidate):
             candidate = f"{name[: NAME_MAX - 5]} {next(numbers)}"
         return candidate
 
@@ -136,11 +186,6 @@ class DeploymentStore(NamedTuple):
         self.store_answer(self.database, stored.id, advice)
         return stored._replace(number=number, digest=digest, known=self._with_report_dates(stored.id, evidence))
 
-    def announce_deletion(self, deployment: str, cause: str) -> None:
-        """Tell the owner of a deployment with a problem that it is about to be deleted."""
-        if self.notify:
-            removals.record_deletion(self.database, AnswerSource(deployment=deployment), cause)
-
     def delete(self, deployment: str) -> None:
         """Delete a deployment with its readings, its node tokens and the deployments that are joined into it. Its rows are listed again."""
         database, system = self.database, system_id_of(deployment)
@@ -156,6 +201,7 @@ class DeploymentStore(NamedTuple):
         database.write("DELETE FROM deployments WHERE tenant = 'local' AND id = ?", deployment)
 
     def _check_name(self, stored: SavedDeployment) -> None:
-        if self.is_name_taken(stored.name, except_by=stored.id):
+        other = self.find_by_name(stored.name)
+        if other and other.id != stored.id:
             hint = "add the evidence to that one, or give this one another name"
             raise Refusal(409, f"a deployment “{stored.name}” already exists", hint)
