@@ -40,10 +40,10 @@ def _find_irreducible_core(planner: Planner, cost: int, numbers: frozenset[int],
     unmet = numbers
     while unmet:
         numbers |= unmet
-        cheaper = planner.find_any(cost, numbers, nodes_max)
+        cheaper = planner.cheapest(cost, numbers, nodes_max, quickly=False)
         unmet = _unmet_after(planner, cheaper.choice) if cheaper.choice is not None else frozenset()
     for number in sorted(numbers):
-        result_without = planner.find_any(cost, numbers - {number}, nodes_max // 10)
+        result_without = planner.cheapest(cost, numbers - {number}, nodes_max // 10, quickly=False)
         if result_without.choice is None and result_without.proven:
             numbers -= {number}
     return tuple(sorted(numbers))
@@ -54,7 +54,7 @@ def _shrink_unmet(planner: Planner, cost: int, unmet: frozenset[int], nodes_max:
     for number in sorted(unmet):
         if number in unmet and len(unmet) > 1:
             met = frozenset(range(len(planner.space.requirement_set.requirements))) - unmet | {number}
-            cheaper = planner.find_any(cost, met, nodes_max // 10).choice
+            cheaper = planner.cheapest(cost, met, nodes_max // 10, quickly=False).choice
             if cheaper is not None:
                 unmet = _unmet_after(planner, cheaper)
     return unmet
