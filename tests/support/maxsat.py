@@ -30,10 +30,10 @@ PAIRS_MAX = 6
 """Up to this many states, "at most one" is encoded pairwise."""
 
 
-def cheapest(planner: Planner, below: int = INFINITE_COST, only: Collection[int] | None = None, *, priced: bool = True) -> SearchResult:
-    """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts. Unless `priced`, all is free."""
+def cheapest(planner: Planner, below: int = INFINITE_COST, only: Collection[int] | None = None) -> SearchResult:
+    """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts."""
     rounds = 0
-    with closing(_Formula(planner, priced=priced)) as formula:
+    with closing(_Formula(planner)) as formula:
         while True:
             rounds += 1
             choice = formula.cheapest()
@@ -55,9 +55,8 @@ class _State(NamedTuple):
 class _Formula:
     """The formula built so far, and its solver."""
 
-    def __init__(self, planner: Planner, *, priced: bool = True) -> None:
+    def __init__(self, planner: Planner) -> None:
         self.planner, self.space = planner, planner.space
-        self._is_priced = priced
         self._formula: Any = WCNF()
         self._formula.append([YES])
         self._solver: Any = None
@@ -137,8 +136,7 @@ class _Formula:
             chosen_again = [_State(self._new_variable(), option.value) for option in self.space.options(fact_ref, reset=True)]
         states = (unchanged, *direct_states, *left_unknown, *chosen_again)
         self._exactly_one([state.literal for state in states])
-        if self._is_priced:
-            self._add_costs([(state.literal, option.cost) for state, option in zip(direct_states, options, strict=True)])
+        self._add_costs([(state.literal, option.cost) for state, option in zip(direct_states, options, strict=True)])
         self._choice_by_literal.update((state.literal, (fact_ref, state.value)) for state in (*direct_states, *chosen_again))
         self._takes_option[fact_ref] = self._either([state.literal for state in direct_states])
         if resetters:

@@ -48,10 +48,11 @@ def test_two_nodes_without_a_disk_need_a_tie_breaker(answer_for, system):
 @pytest.mark.parametrize("name", ["Fedora", "openSUSE Tumbleweed", "openSUSE Leap Micro"])
 def test_an_operating_system_without_a_policy_is_not_covered(answer_for, tmp_path, name):
     """The system is reported as not covered and is not asked for again, whether it comes from a file, evidence or a question."""
-    (tmp_path / "host.txt").write_text(f"Static hostname: n1\nOperating System: {name} 9\n")
+    # A release of Fedora that exists has an end date.
+    (tmp_path / "host.txt").write_text(f"Static hostname: n1\nOperating System: {name} 99\n")
     read = answer_of(check([tmp_path / "host.txt"], as_of=DAY, known=DAY, cache=tmp_path.parent))
 
-    for answer in (answer_for(f"{name} 9"), read, ADVISOR.ask(f"Is Pacemaker on {name} 9 supported?", as_of=DAY).answer):
+    for answer in (answer_for(f"{name} 99"), read, ADVISOR.ask(f"Is Pacemaker on {name} 99 supported?", as_of=DAY).answer):
         assert (answer.status, answer.questions) == ("not-covered", ())
         assert name in answer.headline
 

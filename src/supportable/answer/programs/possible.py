@@ -19,7 +19,7 @@ from supportable.products.installer_names import find_possible
 
 def judge_possible(entries: Sequence[Program], system: RuleEvaluation, *, as_of: str) -> Iterator[DoubtfulProgram]:
     """Yield each entry that may be an ended release. Of several entries for one release, the first stands for all."""
-    entry_by_mention = {}
+    entry_by_mention: dict[Program, Program] = {}
     for entry in entries:
         if possible := find_possible(entry):
             entry_by_mention.setdefault(_make_mention(possible, system), entry)

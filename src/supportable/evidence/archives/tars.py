@@ -25,12 +25,11 @@ if TYPE_CHECKING:
 
 # `xz -9` needs 65 MiB; a header may ask for 4 GiB.
 _XZ_MEMORY_BYTES_MAX = 80 * members.MIB
-FAULTS: tuple[type[Exception], ...]
 FAULTS = (zlib.error, lzma.LZMAError, struct.error, EOFError, OSError, RuntimeError, ValueError, ArithmeticError, LookupError)
 if members.can_open("zstd"):
     from compression import zstd
 
-    FAULTS += (zstd.ZstdError,)
+    FAULTS += (zstd.ZstdError,)  # type: ignore[assignment]  # mypy unpacks only a tuple of fixed length in `except`.
 _SKIP_REASON_BY_KIND = {
     tar_headers.SYMBOLIC_LINK: "a symbolic link, which is not followed",
     tar_headers.HARD_LINK: "a hard link, which is not followed",

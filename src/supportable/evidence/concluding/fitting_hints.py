@@ -90,7 +90,7 @@ def _has_releases_side_by_side(records: EvidenceRecords) -> bool:
 def _are_shipped_to_lone_machine(signs: Sequence[ConditionalObservation], records: EvidenceRecords) -> bool:
     origins = records.about(DISTRIBUTION_PACKAGE, ConditionalObservation)
     shipped = {product for hint in origins if hint.value is True for product in hint.applications}
-    findings = [*records.of(Observation), *records.of(ConditionalObservation)]
+    findings: list[Observation | ConditionalObservation] = [*records.of(Observation), *records.of(ConditionalObservation)]
     shows_cluster = any(entry.field in _FIELDS_OF_CLUSTERS and entry.value not in (ABSENT, False) for entry in findings)
     return not shows_cluster and all(shipped.intersection(sign.applications) for sign in signs)
 

@@ -263,7 +263,7 @@ FORMATS = (
         commands=(Command("systeminfo", on_windows=True),),
         openings=(Opening("systeminfo", ("Host Name:  ",), once=True),),
     ),
-    Format("windows.program_tables", ("Name ", "Name=", "Name,", "Name\r", "Name\n", "-" * 20)),
+    Format("powershell.program_tables", ("Name ", "Name=", "Name,", "Name\r", "Name\n", "-" * 20)),
     Format(
         "linux.package_list",
         (

@@ -36,7 +36,8 @@ def warning_for(owner: str, in_use: Collection[str], *, among: str = "system") -
 def warning_for_system(database: Database, who: Requester, settings: Settings, owner: str) -> str:
     """Return what is doubtful about the owner that one system just got: no other system, role or recipient has it."""
     recipients = settings.notifications.recipients if settings.notifications else ()
-    named = [name for entry in (*settings.grants, *recipients) for name in entry.owners or ()]
+    named = [name for grant in settings.grants for name in grant.owners or ()]
+    named += [name for recipient in recipients for name in recipient.owners or ()]
     named += [name for name, count in names.count_by_owner(database).items() if name != owner or count > 1]
     return warning_for(owner, [name for name in named if sees_owner(who, name)], among="other system, role or recipient")
 

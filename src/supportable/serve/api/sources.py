@@ -49,8 +49,8 @@ def _reply_with_sources(call: Call, requested: str) -> Response:
     ]
     lost_at = joined.lost_at(call.database, system.deployment)
     about = {"system": system.id, "deployment": system.deployment or None, "refused": refusals, "lost_at": lost_at or None}
-    about["cut_off"] = node_reports.list_cut_off(call, system.deployment) if system.deployment else []
-    return reply({**about, "sources": list(map(source_json, sources)), "matches": matches_json(call, system.id)})
+    cut_off = node_reports.list_cut_off(call, system.deployment) if system.deployment else []
+    return reply({**about, "cut_off": cut_off, "sources": list(map(source_json, sources)), "matches": matches_json(call, system.id)})
 
 
 def list_sources(call: Call) -> Response:

@@ -145,7 +145,7 @@ def _find_lists(document: Any) -> dict[str, list[Any]]:
     if not isinstance(document, dict):
         return {"": document} if isinstance(document, list) else {}
     is_page = any(map(leads_to_next_page, document))
-    lists = {}
+    lists: dict[str, list[Any]] = {}
     for key, value in document.items():
         if isinstance(value, dict) and key in known_exports()["json_rows"]:
             # Wazuh has its rows under `data.affected_items`.
