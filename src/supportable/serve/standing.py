@@ -104,11 +104,10 @@ def describe_overdue(database: Database, settings: Settings, source: sources.Ans
 def groups_of(database: Database, chosen: Selection) -> Standing:
     """Return the groups of any selection, without a trend."""
     overdue = group_counts.by_status(database, chosen._replace(seen=OVERDUE))
-    is_partial = not chosen.kept and sources.has_partial_fleet(database, chosen.fleet)
+    notes = sources.FleetNotes() if chosen.kept else sources.notes_of(database, chosen.fleet)
     # They are stored for whole fleets, and may be those of other owners.
-    is_whole = chosen.owners is None and not chosen.kept
-    skipped_ends = sources.list_skipped_ends(database, chosen.fleet) if is_whole else ()
-    return Standing(group_counts.by_status(database, chosen), overdue, is_partial=is_partial, skipped_ends=skipped_ends)
+    skipped_ends = notes.skipped_ends if chosen.owners is None else ()
+    return Standing(group_counts.by_status(database, chosen), overdue, is_partial=notes.is_partial, skipped_ends=skipped_ends)
 
 
 def standing_of(database: Database, owners: tuple[str, ...] | None, limits: Cutoffs) -> Standing:

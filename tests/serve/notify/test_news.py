@@ -10,6 +10,8 @@ import time_machine
 from running_console import database_for
 from supportable.answer.endings import Ending
 from supportable.errors import ErrorDetail
+from supportable.evidence.read import Reading
+from supportable.facts.deployment import deployment_of
 from supportable.serve import clock
 from supportable.serve.config import Settings
 from supportable.serve.identifying.identity import ClusterIdentity
@@ -21,6 +23,7 @@ from supportable.serve.storage import acceptances, joined, selection
 from supportable.serve.storage.acceptances import Acceptance
 from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_answers, system_id
 from supportable.serve.storage.database import open_database, upgrade
+from supportable.serve.storage.knowledge import StoredEvidence, evidence_to_json
 from supportable.serve.storage.outbox import MAIL
 from supportable.serve.storage.reminders import finish_pass
 from supportable.serve.storage.selection import Selection
@@ -63,7 +66,9 @@ def step(database, summary, how="reported", by="n1", nodes=()):
     )
     number = len(database.rows("SELECT 1 FROM readings")) + 1
     columns = "tenant, deployment, number, at, person, how, name, status, headline, digest, known"
-    database.write(f"INSERT INTO readings ({columns}) VALUES ('local', 'db', ?, '', ?, ?, '', '', '', '', '')", number, by, how)
+    known = evidence_to_json(StoredEvidence(Reading(deployment_of("db", {}), (), ())))
+    database.write(f"INSERT INTO readings ({columns}) VALUES ('local', 'db', ?, '', ?, ?, '', '', '', '', ?)", number, by, how, known)
+    database.write("UPDATE deployments SET number = ?", number)
     system = JudgedSystem("", "db", "Red", 0, identity=ClusterIdentity("", dict.fromkeys(nodes, "")))
     basis = AnswerBasis(str(number), "", clock.today(), "")
     store_answers(database, AnswerSource(deployment="db"), basis, [summary], [system], FleetNotes(), StoreOptions("9999", True))

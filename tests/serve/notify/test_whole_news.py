@@ -14,11 +14,11 @@ from supportable.facts.fact import NameList, Observation, Source
 from supportable.facts.fields import FIELDS
 from supportable.report.fact_words import fact_label
 from supportable.serve.notify.answer_changes import Transition, change_event, count_further_problems
+from supportable.serve.notify.causes import ChangeCause
 from supportable.serve.notify.disagreements import list_disagreements
 from supportable.serve.notify.removals import removal_event
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.summaries import AnswerSummary, StoredProblem
-from supportable.serve.storage.unsettled import ChangeCause
 from team_server import ACCESS, Server, bundle
 
 GOOD = AnswerSummary("supported", "Supported", (), (), (), (), (), "", "", (), 2)

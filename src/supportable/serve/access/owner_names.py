@@ -9,14 +9,14 @@ from collections.abc import Collection
 from supportable.serve.access.roles import Requester
 from supportable.serve.access.visibility import sees_owner
 from supportable.serve.config import Settings
-from supportable.serve.storage import keys, names
+from supportable.serve.storage import keys, ownership
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
 
 
 def owners_in_use(database: Database, who: Requester) -> list[str]:
     """Return the owners of the systems that a sender may see."""
-    return [owner for owner in names.count_by_owner(database) if sees_owner(who, owner)]
+    return [owner for owner in ownership.count_systems(database) if sees_owner(who, owner)]
 
 
 def warning_for(owner: str, in_use: Collection[str], *, among: str = "system") -> str:
@@ -35,10 +35,8 @@ def warning_for(owner: str, in_use: Collection[str], *, among: str = "system") -
 
 def warning_for_system(database: Database, who: Requester, settings: Settings, owner: str) -> str:
     """Return what is doubtful about the owner that one system just got: no other system, role or recipient has it."""
-    recipients = settings.notifications.recipients if settings.notifications else ()
-    named = [name for grant in settings.grants for name in grant.owners or ()]
-    named += [name for recipient in recipients for name in recipient.owners or ()]
-    named += [name for name, count in names.count_by_owner(database).items() if name != owner or count > 1]
+    named = [name for _, name in _mentions_of_owners(settings)]
+    named += [name for name, count in ownership.count_systems(database).items() if name != owner or count > 1]
     return warning_for(owner, [name for name in named if sees_owner(who, name)], among="other system, role or recipient")
 
 
@@ -55,19 +53,19 @@ def all_warnings(database: Database, who: Requester, settings: Settings) -> list
     ]
     if not (in_use and who.can("manage")):
         return warnings
-    for place, owner in dict.fromkeys(_mentions_of_owners(database, settings)):
+    in_tokens = [(f"Token “{key.name}”", key.scope.owner) for key in keys.tokens_of(database) if not key.scope.deployment]
+    for place, owner in dict.fromkeys([*_mentions_of_owners(settings), *in_tokens]):
         if warning := warning_for(owner, in_use):
             warnings.append(f"{place}: {warning}")
     return warnings
 
 
-def _mentions_of_owners(database: Database, settings: Settings) -> list[tuple[str, str]]:
-    """Return each place that names an owner, with that owner: roles, then recipients, then tokens."""
+def _mentions_of_owners(settings: Settings) -> list[tuple[str, str]]:
+    """Return each place in the configuration that names an owner, with that owner: roles, then recipients."""
     mentions: list[tuple[str, str]] = []
     for grant in settings.grants:
         mentions += [(f"Role of the group {grant.group}", owner) for owner in grant.owners or ()]
     recipients = settings.notifications.recipients if settings.notifications else ()
     for recipient in recipients:
         mentions += [("Recipient of notifications", owner) for owner in recipient.owners or ()]
-    mentions += [(f"Token “{key.name}”", key.scope.owner) for key in keys.tokens_of(database) if not key.scope.deployment]
     return mentions

@@ -9,6 +9,7 @@ command line has no owner.
 """
 
 from collections.abc import Callable, Mapping
+from functools import partial
 
 from supportable.serve.access.roles import Requester
 from supportable.serve.refusals import Refusal, not_found
@@ -33,22 +34,18 @@ def sees_owner(who: Requester, owner: str) -> bool:
     return who.owners is None or owner_label(owner) in who.owners
 
 
-def _visibility_test(what: ownership.Owned) -> Callable[[Database, Requester, str], bool]:
-    """Return a test of whether a sender may see the thing with an id."""
-
-    def sees(database: Database, who: Requester, name: str) -> bool:
-        return who.owners is None or any(sees_owner(who, owner) for owner in ownership.owners_of(database, what, name))
-
-    return sees
+def _sees(what: ownership.Owned, database: Database, who: Requester, name: str) -> bool:
+    """Whether a sender may see the thing with an id."""
+    return who.owners is None or any(sees_owner(who, owner) for owner in ownership.owners_of(database, what, name))
 
 
-sees_deployment = _visibility_test("deployment")
-sees_case = _visibility_test("case")
+sees_deployment = partial(_sees, "deployment")
+sees_case = partial(_sees, "case")
 _SEES: Mapping[str, Callable[[Database, Requester, str], bool]] = {
     "deployment": sees_deployment,
     "case": sees_case,
-    "system": _visibility_test("system"),
-    "risk": _visibility_test("risk"),
+    "system": partial(_sees, "system"),
+    "risk": partial(_sees, "risk"),
     "fleet": lambda _database, who, _name: who.owners is None,
 }
 

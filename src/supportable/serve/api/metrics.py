@@ -47,13 +47,11 @@ def _seconds_since(moment: str) -> int:
 
 def _age_gauges(call: Call) -> Iterator[Metric]:
     """Yield how long ago each node reported, and how old the evidence of each owner's most neglected deployment is."""
-    heard = [node for node in reports.list_silent(call.database, since=_END_OF_TIME) if sees_owner(call.who, node.owner)]
-    samples = [(owner_label(node.owner), node.deployment, node.node, float(_seconds_since(node.heard_at))) for node in heard]
-    visible_owners = {node.deployment: owner_label(node.owner) for node in heard}
+    node_ages = {node: float(_seconds_since(at)) for node, at in reports.list_silent(call.database, since=_END_OF_TIME).items()}
     # A member of a reporting cluster that has never reported itself has an infinite age.
-    for member in names.missing_members(call.database):
-        if member.deployment in visible_owners:
-            samples.append((visible_owners[member.deployment], member.deployment, member.node, inf))
+    node_ages |= dict.fromkeys(names.missing_members(call.database), inf)
+    visible = {node: age for node, age in node_ages.items() if sees_owner(call.who, node.owner)}
+    samples = [(owner_label(node.owner), node.deployment, node.node, age) for node, age in visible.items()]
     yield _gauge("node_report_age_seconds", "Time since a node was last heard from.", ("owner", "deployment", "node"), samples)
 
     oldest = reports.oldest_evidence_by_owner(call.database)

@@ -7,7 +7,7 @@ The handlers' names and docstrings are published in the OpenAPI document.
 from starlette.responses import Response
 
 from supportable.serve.api.replies import TENANT_PATH, reply
-from supportable.serve.use_cases import deployments, enrolment, node_reports, report_refusals
+from supportable.serve.use_cases import deployments, enrolment, node_reports, report_refusals, system_sources
 from supportable.serve.web.calls import API, Call, Route
 
 
@@ -25,8 +25,8 @@ def enrol_node(call: Call) -> Response:
 
 def list_nodes(call: Call) -> Response:
     """List when each node was last heard from. The list is empty until the first report."""
-    heard = node_reports.last_heard(call, deployments.load(call))
-    return reply({"nodes": [{"name": node, "heard_at": at or None} for node, at in heard.items()]})
+    nodes = [source for source in system_sources.sources_of(call, deployments.load(call)) if source.kind == system_sources.REPORT]
+    return reply({"nodes": [{"name": node.name, "heard_at": node.seen_at or None} for node in nodes]})
 
 
 ROUTES = (

@@ -14,11 +14,11 @@ from supportable.answer.groups import Group
 from supportable.fleet.comparing.answers_compared import ANSWER_CHANGE_KINDS
 from supportable.fleet.comparing.known_fields import describe_loss
 from supportable.formatting.words import counted, day_in_words
+from supportable.serve.notify.causes import ChangeCause
 from supportable.serve.notify.disagreements import Disagreement, find_disagreements
 from supportable.serve.storage import summaries
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.events import ANSWER_CHANGED, SUPPORT_MOVED, Event, system_path
-from supportable.serve.storage.unsettled import ChangeCause
 
 WORSE, UNKNOWN, BETTER, NEW = "worse", "open", "better", "new"
 DISPUTED, AGREED = "disputed", "agreed"

@@ -4,13 +4,25 @@
 words it for a notification, such as "a policy update" or "a report of the node db1".
 """
 
+from typing import NamedTuple
+
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.sources import AnswerBasis, AnswerSource, last_step
+from supportable.serve.storage.sources import AnswerBasis, AnswerSource, load_deployment
 from supportable.serve.storage.summaries import AnswerSummary
-from supportable.serve.storage.unsettled import ChangeCause
 
 FACTS, MAPPING, POLICY, DAY = "facts", "mapping", "policy", "day"
 """The causes in the record of changes."""
+
+
+class ChangeCause(NamedTuple):
+    """`kind` is its value in webhooks, `words` its wording in mail.
+
+    With `more_may_follow`, as when nodes report one after the other, the news waits (`settling.py`).
+    """
+
+    kind: str
+    words: str
+    more_may_follow: bool = False
 
 
 NEW_OWNER = ChangeCause("owner", "a change of owner")
@@ -61,5 +73,5 @@ def describe_cause(database: Database, source: AnswerSource, cause: str) -> Chan
     """Return a cause from the record of changes as people read it. For a deployment's facts, that is its latest step."""
     if cause != FACTS or source.fleet:
         return _CAUSES[cause]
-    step = last_step(database, source.deployment)
+    step = load_deployment(database, source.deployment)
     return ChangeCause("evidence", _STEPS.get(step.how, "new evidence from {}").format(step.person), more_may_follow=step.how != "imported")

@@ -40,9 +40,9 @@ class Disagreement(NamedTuple):
 
 def find_disagreements(database: Database, deployment: str, problem_fields: Collection[str]) -> list[Disagreement]:
     """Return what the sources of a deployment disagree on now; nothing for a row of a fleet, which has no deployment."""
-    whole = _load_facts(database, deployment)
-    if whole is None:
+    if not deployment:
         return []
+    whole = _load_facts(database, deployment)
     stored = reports.of_deployment(database, deployment).values()
     newest_first = sorted(stored, key=lambda report: (report.collected_at, report.heard_at), reverse=True)
     reported = {report.node: evidence_from_json(report.known).reading.deployment for report in newest_first if report.known}
@@ -52,7 +52,6 @@ def find_disagreements(database: Database, deployment: str, problem_fields: Coll
 def describe_agreement(database: Database, deployment: str, fields: Collection[str]) -> list[str]:
     """Return a line for each of some fields or lists that is known again, such as "Now agreed: fencing is enabled"."""
     whole = _load_facts(database, deployment)
-    assert whole is not None
     lines = []
     for field in fields:
         if field in whole.listings:
@@ -68,9 +67,8 @@ def describe_agreement(database: Database, deployment: str, fields: Collection[s
     return lines
 
 
-def _load_facts(database: Database, deployment: str) -> Deployment | None:
-    stored = sources.find_deployment(database, deployment) if deployment else None
-    return evidence_from_json(stored.known).reading.deployment if stored else None
+def _load_facts(database: Database, deployment: str) -> Deployment:
+    return evidence_from_json(sources.load_deployment(database, deployment).known).reading.deployment
 
 
 def _list_differences(whole: Deployment, reported: _Reported, fields: Collection[str]) -> Iterator[Disagreement]:

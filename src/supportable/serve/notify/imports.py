@@ -13,7 +13,7 @@ from supportable.errors import ErrorDetail
 from supportable.formatting.numbers import many
 from supportable.formatting.words import capitalised
 from supportable.serve.notify.scans import announce_once, date_in_words
-from supportable.serve.storage import held, joined, ownership, sources
+from supportable.serve.storage import held, joined, ownership, saved_fleets
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.events import IMPORT_FAILED, IMPORT_OVERDUE, Event
 from supportable.serve.storage.groups import Cutoffs
@@ -39,8 +39,8 @@ def scan_exports(database: Database, cutoffs: Cutoffs) -> None:
         lines = (f"{export.name}, from {export.person}: {export.message}.", advice)
         event = Event(IMPORT_FAILED, "", "", "the latest export was not imported", lines, "/files", {"reason": export.reason.value})
         failed |= _for_all_recipients(database, export.fleet, export.id, event)
-    for fleet in sources.list_exports(database, before=cutoffs.export):
-        if not cutoffs.describe_overdue(joined.kind_of_export(fleet.looks), fleet.at):
+    for fleet in saved_fleets.list_all(database):
+        if fleet.at >= cutoffs.export or not cutoffs.describe_overdue(joined.kind_of_export(database, fleet.id), fleet.at):
             continue
         summary = f"no export was imported since {date_in_words(fleet.at)}"
         advice = "A newer one is held." if fleet.id in held_exports else "Check the job that sends it, or upload a newer one."
@@ -70,8 +70,8 @@ def _for_all_recipients(database: Database, fleet: str, state: str, event: Event
     The draft has no name and no owner, its path is relative to the fleet's page, and its last line is the advice. `state`, such as the
     id of the export, tells this event from an earlier one of the same fleet.
     """
-    owners = ownership.count_in_source(database, AnswerSource(fleet))
-    name = sources.fleet_name(database, fleet)
+    owners = ownership.count_systems(database, AnswerSource(fleet))
+    name = saved_fleets.names(database).get(fleet)
     if name is None:
         return {}  # deleted meanwhile
     event = event._replace(name=f"Fleet {name}", details={"fleet": fleet, **event.details})

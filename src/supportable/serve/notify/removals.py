@@ -3,15 +3,15 @@
 The problem may well still exist, so its disappearance must not pass for a fix.
 """
 
-from functools import cache
 from urllib.parse import urlencode
 
 from supportable.serve.notify.answer_changes import describe_first_problem
 from supportable.serve.storage import events
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.events import SYSTEM_REMOVED, Event
-from supportable.serve.storage.sources import AnswerSource, each_listed_system
-from supportable.serve.storage.summaries import STATUSES, AnswerSummary, summary_from_json
+from supportable.serve.storage.selection import Selection, list_systems
+from supportable.serve.storage.sources import AnswerSource
+from supportable.serve.storage.summaries import STATUSES, AnswerSummary
 
 
 def removal_event(name: str, owner: str, last: AnswerSummary, cause: str) -> Event:
@@ -31,10 +31,5 @@ def removal_event(name: str, owner: str, last: AnswerSummary, cause: str) -> Eve
 
 def record_deletion(database: Database, source: AnswerSource, cause: str) -> None:
     """Record the events for the listed systems of a fleet or a deployment that is about to be deleted."""
-    parse_summary = cache(summary_from_json)
-    removals = []
-    for system in each_listed_system(database, source):
-        last = parse_summary(system.summary)
-        if last.problems:
-            removals.append(removal_event(system.name, system.owner, last, cause))
-    events.record(database, removals)
+    with_problems = (system for system in list_systems(database, Selection(source=source.id)) if system.summary.problems)
+    events.record(database, [removal_event(system.name, system.owner, system.summary, cause) for system in with_problems])

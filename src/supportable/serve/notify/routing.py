@@ -56,8 +56,7 @@ def route(database: Database, settings: Settings, origin: str) -> None:
     oldest_held = events.oldest(database, HELD)
     is_held_too_long = oldest_held != "" and oldest_held < clock.now(-HELD_MAX)
     settling_time = timedelta(hours=notifications.settle_hours)
-    has_settled_answers = unsettled.any_settled(database, settling_time)
-    has_news = is_held_too_long or has_settled_answers or events.oldest(database, READY)
+    has_news = is_held_too_long or events.oldest(database, READY) or unsettled.list_settled(database, settling_time)
     if not has_news and events.load_mark(database, _LAST_DIGEST) >= digest_date:
         return
 
@@ -204,17 +203,14 @@ def _personal_shares(database: Database, settings: Settings, ready: Sequence[Sto
             if person.who(settings.grants).can("manage"):
                 by_person.setdefault(person.name.casefold(), []).extend(copies)
     for name, personal in by_person.items():
-        account = _person_named(database, settings, name)
-        if account is None:
+        reader = _find_reader(database, settings, name)
+        if reader is None:
             continue
-        person, who = account
-        if settings.notifications is None or not settings.notifications.allows_personal(person.email):
-            continue
-        same_address = [share for share in listed if share.target.lower() == person.email.lower()]
+        same_address = [share for share in listed if share.target.lower() == reader.email.lower()]
         already_shared = {id(stored) for share in same_address for stored in share.stored_events}
         remaining = [stored for stored in personal if id(stored) not in already_shared]
-        visible = [stored for stored in remaining if _may_see(database, who, stored)]
-        yield _Share(MAIL, person.email, Audience(person=person.name), visible)
+        visible = [stored for stored in remaining if _may_see(database, reader.who(settings.grants), stored)]
+        yield _Share(MAIL, reader.email, Audience(person=reader.name), visible)
 
 
 def _may_see(database: Database, who: Requester, stored: StoredEvent) -> bool:
@@ -231,11 +227,9 @@ def recipient_of(database: Database, settings: Settings, message: Message) -> Re
     notifications = settings.notifications
     assert notifications is not None
     if message.audience.person:
-        account = _person_named(database, settings, message.audience.person)
-        if account is not None:
-            person, _ = account
-            if person.email == message.target and notifications.allows_personal(message.target):
-                return Recipient(MAIL, message.target)
+        reader = _find_reader(database, settings, message.audience.person)
+        if reader and reader.email == message.target:
+            return Recipient(MAIL, message.target)
         raise Undelivered("this person no longer has access, or this address is no longer allowed", permanent=True)
     entries = [entry for entry in notifications.recipients if (entry.channel, entry.target) == (message.channel, message.target)]
     covers_all_owners = all(any(entry.covers(owner) for entry in entries) for owner in message.audience.owners)
@@ -244,10 +238,9 @@ def recipient_of(database: Database, settings: Settings, message: Message) -> Re
     raise Undelivered("the configuration no longer lists this recipient for these owners", permanent=True)
 
 
-def _person_named(database: Database, settings: Settings, name: str) -> tuple[Person, Requester] | None:
-    """Return the person with a name, in any letter case, and their rights; `None` if there is none, or they have no role."""
+def _find_reader(database: Database, settings: Settings, name: str) -> Person | None:
+    """Return the person with a name, in any letter case, if they have a role and their address may get mail."""
     person = next((person for person in everybody(database) if person.name.casefold() == name.casefold()), None)
-    if person is None:
+    if person is None or settings.notifications is None or not settings.notifications.allows_personal(person.email):
         return None
-    who = person.who(settings.grants)
-    return (person, who) if who.grants else None
+    return person if person.who(settings.grants).grants else None

@@ -16,11 +16,11 @@ from supportable.formatting.words import day_in_words
 from supportable.serve import clock
 from supportable.serve.config import Settings
 from supportable.serve.storage import events, keys, ownership, people, reports
-from supportable.serve.storage.answers import owner_label, system_id
+from supportable.serve.storage.answers import owner_label
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.events import CASE_ASSIGNED, CASE_LATE, NODE_MISSING, NODE_SILENT, TOKEN_EXPIRING, Event
 from supportable.serve.storage.names import missing_members
-from supportable.serve.storage.sources import AnswerSource
+from supportable.serve.storage.readings import system_id_of
 
 TOKEN_NOTICE = timedelta(days=14)
 _ENABLED, _MISSING_SINCE = "enabled at", "missing since"
@@ -62,22 +62,11 @@ def date_in_words(moment: str) -> str:
 def scan_nodes(database: Database, silent_after: timedelta) -> None:
     """Record the nodes that have fallen silent since the last scan, or have now been waited for long enough."""
     database.begin()
-    silent: dict[tuple[str, ...], Event] = {
-        (last.deployment, last.node, last.heard_at): Event(
-            kind=NODE_SILENT,
-            name=last.name,
-            owner=owner_label(last.owner),
-            summary=f"node {last.node} stopped reporting",
-            lines=(
-                f"Its last report arrived on {date_in_words(last.heard_at)}, so the answer may be out of date.",
-                "Check its timer and its token.",
-            ),
-            path=events.system_path("", last.deployment),
-            details={"node": last.node, "last_report": last.heard_at},
-            system=system_id(AnswerSource(deployment=last.deployment), ""),
-        )
-        for last in reports.list_silent(database, since=clock.now(-silent_after))
-    }
+    silent: dict[tuple[str, ...], Event] = {}
+    for node, heard_at in reports.list_silent(database, since=clock.now(-silent_after)).items():
+        doubt = f"Its last report arrived on {date_in_words(heard_at)}, so the answer may be out of date."
+        event = _node_event(NODE_SILENT, node, "stopped reporting", doubt, "Check its timer and its token.", last_report=heard_at)
+        silent[node.deployment, node.node, heard_at] = event
     announce_once(database, NODE_SILENT, silent)
     announce_once(database, NODE_MISSING, _missing_nodes(database, silent_after))
 
@@ -87,24 +76,26 @@ def _missing_nodes(database: Database, silent_after: timedelta) -> dict[tuple[st
 
     This also marks since when each member is missing.
     """
-    members = {f"{member.system} {member.node}": member for member in missing_members(database)}
+    members = {f"{system_id_of(member.deployment)} {member.node}": member for member in missing_members(database)}
     noticed = events.load_marks(database, _MISSING_SINCE)
     since = {key: noticed.get(key, clock.now()) for key in members}
     events.set_marks(database, _MISSING_SINCE, since)
-    return {
-        (key,): Event(
-            kind=NODE_MISSING,
-            name=member.name,
-            owner=member.owner,
-            summary=f"node {member.node} has never reported",
-            lines=("Other nodes of this cluster report, but what only this one knows is not checked.", "Set up its daily report."),
-            path=events.system_path(member.system, member.deployment),
-            details={"node": member.node},
-            system=member.system,
-        )
-        for key, member in members.items()
-        if since[key] < clock.now(-silent_after)
-    }
+    lines = ("Other nodes of this cluster report, but what only this one knows is not checked.", "Set up its daily report.")
+    overdue = [key for key in members if since[key] < clock.now(-silent_after)]
+    return {(key,): _node_event(NODE_MISSING, members[key], "has never reported", *lines) for key in overdue}
+
+
+def _node_event(kind: str, node: reports.ClusterNode, news: str, *lines: str, **details: str) -> Event:
+    return Event(
+        kind=kind,
+        name=node.name,
+        owner=owner_label(node.owner),
+        summary=f"node {node.node} {news}",
+        lines=lines,
+        path=events.system_path("", node.deployment),
+        details={"node": node.node, **details},
+        system=system_id_of(node.deployment),
+    )
 
 
 def scan_tokens(database: Database, settings: Settings) -> None:
@@ -122,7 +113,7 @@ def _token_event(token: keys.ExpiringToken, holder: people.Person | None, settin
     verb = "expires" if token.ends_at > clock.now() else "expired"
     path, system = "/access", ""
     if token.deployment:
-        path, system = events.system_path("", token.deployment), system_id(AnswerSource(deployment=token.deployment), "")
+        path, system = events.system_path("", token.deployment), system_id_of(token.deployment)
     owner = token.owner
     holders_owners = holder.who(settings.grants).owners if holder else None
     if holders_owners and len(holders_owners) == 1 and not (owner or token.deployment_name):

@@ -20,7 +20,7 @@ from supportable.serve.storage import events, unsettled
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.events import Event
 from supportable.serve.storage.sources import AnswerSource
-from supportable.serve.storage.summaries import STATUSES, AnswerSummary, under_later_policy, with_node_names
+from supportable.serve.storage.summaries import under_later_policy, with_node_names
 
 _CAUSES_KEPT = 4
 
@@ -64,32 +64,21 @@ def _let_settle(database: Database, step: Transition, waiting: unsettled.Waiting
             since = waiting.since
     unsettled.remove(database, [step.system])
     if overall.change is not None or awaits_outcome(database, step):
-        unsettled.add(database, step.system, unsettled.WaitingNews(since, overall.before, overall.earlier_owner, overall.causes), step.run)
+        unsettled.add(database, overall, since)
 
 
 def release(database: Database, settling_time: timedelta) -> None:
     """Record the events for the answers that have settled, in the caller's transaction."""
     settled = unsettled.list_settled(database, settling_time)
     new_events = []
-    for row in settled:
-        waiting = unsettled.load(database, row.system)
-        assert waiting is not None
-        before = waiting.announced
-        if before is None and (of_part := _worst_announced_of_parts(database, row.deployment)):
-            before = with_node_names(of_part, row.current)
-        transition = Transition(
-            row.system, row.name, row.deployment, before, row.current, waiting.owner, row.owner, waiting.causes, row.run, clock.today()
-        )
-        if row.joined_into is None and not _completes_arrival(database, transition):
+    for transition in settled:
+        if transition.before is None and (of_part := unsettled.worst_announced_of_parts(database, transition.deployment)):
+            transition = transition._replace(before=with_node_names(of_part, transition.after))
+        is_joined = unsettled.systems_in(database, "joined_systems", transition.system)
+        if not (is_joined or _completes_arrival(database, transition)):
             new_events.append(take_news(database, transition))
-    unsettled.remove(database, [row.system for row in settled])
+    unsettled.remove(database, [transition.system for transition in settled])
     events.record(database, filter(None, new_events))
-
-
-def _worst_announced_of_parts(database: Database, deployment: str) -> AnswerSummary | None:
-    """Return the worst answer that was announced for any system which is now joined into a deployment."""
-    summaries = unsettled.announced_of_parts(database, deployment)
-    return min(summaries, key=lambda summary: list(STATUSES).index(summary.status), default=None)
 
 
 def _completes_arrival(database: Database, transition: Transition) -> bool:

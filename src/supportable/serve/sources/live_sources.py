@@ -23,7 +23,7 @@ from supportable.serve.sources.changes import changes_between
 from supportable.serve.sources.combining import LiveSources
 from supportable.serve.sources.program_changes import list_missing
 from supportable.serve.sources.program_edits import drop_outdated_edits, with_chosen_main
-from supportable.serve.storage import changes, joined, names, reports, sources
+from supportable.serve.storage import changes, joined, names, reports, saved_fleets, sources
 from supportable.serve.storage.answers import NO_OWNER, owner_label
 from supportable.serve.storage.collection_dates import incomplete_reports, losses_to_store
 from supportable.serve.storage.database import Database
@@ -219,8 +219,7 @@ def _drop_replaced_facts(evidence: StoredEvidence, before: JoinedPart, after: Jo
 
 def fleet_name(database: Database, fleet: str) -> str:
     """Return the name of a fleet, or its id if it was just deleted."""
-    name = sources.fleet_name(database, fleet)
-    return fleet if name is None else name
+    return saved_fleets.names(database).get(fleet, fleet)
 
 
 def mark_overdue(readings: DeploymentStore, deployment: str, heard_before: str) -> None:

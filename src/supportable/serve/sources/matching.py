@@ -12,7 +12,7 @@ from supportable.serve.identifying.identity import ClusterIdentity, compare_iden
 from supportable.serve.storage import joined, names, reports
 from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database
-from supportable.serve.storage.names import CLUSTER, NODE, NamedSystem, ReportingNode
+from supportable.serve.storage.names import CLUSTER, NODE, NamedSystem
 from supportable.serve.storage.readings import system_id_of
 
 
@@ -120,13 +120,13 @@ def _casefold_all(texts: Iterable[str]) -> set[str]:
     return {text.casefold() for text in texts}
 
 
-def list_copies(database: Database, reporter: ReportingNode) -> Iterator[tuple[NamedSystem, JoinOffer]]:
+def list_copies(database: Database, deployment: str, node: str) -> Iterator[tuple[NamedSystem, JoinOffer]]:
     """Yield a node's system with each system of another owner that is certainly the same, as after it enrolled with a wrong token."""
-    system = names.with_id(database, system_id_of(reporter.deployment))
+    system = names.with_id(database, system_id_of(deployment))
     if system is None:
         return
     apart = joined.kept_apart_from(database, system.id)
-    for other in names.find_systems(database, NODE, [reporter.node]):
+    for other in names.find_systems(database, NODE, [node]):
         if other.owner == system.owner or other.id in apart or joined.of_system(database, other.id):
             continue
         similarity = compare_identities(system.identity, other.identity)
@@ -138,7 +138,7 @@ def list_pairs_across_owners(database: Database, is_visible: Callable[[str], boo
     """Return each pair of such copies once, if both are visible. One without an owner is an ordinary offer."""
     pairs: dict[frozenset[str], tuple[NamedSystem, JoinOffer]] = {}
     for reporter in names.list_nodes_with_several_owners(database):
-        for system, offer in list_copies(database, reporter):
+        for system, offer in list_copies(database, reporter.deployment, reporter.node):
             if is_visible(system.owner) and is_visible(offer.system.owner) and not can_be_joined(system, offer.system):
                 pairs.setdefault(frozenset((system.id, offer.system.id)), (system, offer))
     return list(pairs.values())

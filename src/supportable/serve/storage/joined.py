@@ -196,20 +196,21 @@ def record_seen(database: Database, deployment: str) -> None:
     database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = 'local' AND deployment = ?", seen_at, seen_by, deployment)
 
 
-def kind_of_export(looks: str) -> str:
-    """Return `BY_UPLOAD` or `BY_EXPORT` for a fleet's `looks`."""
-    return BY_UPLOAD if json.loads(looks).get(FROM_FORM) else BY_EXPORT
+def kind_of_export(database: Database, fleet: str) -> str:
+    """Return `BY_UPLOAD` or `BY_EXPORT` for the last export of a fleet."""
+    row = database.row("SELECT looks FROM fleets WHERE tenant = 'local' AND id = ?", fleet)
+    return BY_UPLOAD if row and json.loads(row["looks"]).get(FROM_FORM) else BY_EXPORT
 
 
 def record_export(database: Database, fleet: str) -> None:
     """Write that the systems of a fleet were seen when its export arrived. Call it only while its answers are those of that export."""
     query = """
-        SELECT f.at, f.looks FROM fleets f JOIN sources r ON r.tenant = f.tenant AND r.fleet = f.id
+        SELECT f.at FROM fleets f JOIN sources r ON r.tenant = f.tenant AND r.fleet = f.id
         WHERE f.tenant = 'local' AND f.id = ? AND r.seen_at != f.at"""
     fleet_row = database.row(query, fleet)
     if fleet_row is None:
         return
-    arrived_at, seen_by = fleet_row["at"], kind_of_export(fleet_row["looks"])
+    arrived_at, seen_by = fleet_row["at"], kind_of_export(database, fleet)
     database.write("UPDATE sources SET seen_at = ?, seen_by = ? WHERE tenant = 'local' AND fleet = ?", arrived_at, seen_by, fleet)
     in_export = "tenant = 'local' AND fleet = ? AND EXISTS (SELECT 1 FROM systems s WHERE s.tenant = j.tenant AND s.id = j.system)"
     database.write(f"UPDATE joined_systems AS j SET seen_at = ? WHERE {in_export}", arrived_at, fleet)

@@ -201,8 +201,3 @@ def bind_tokens(database: Database, scope: TokenScope, deployment: str) -> None:
     """Bind all tokens that wait for the same new deployment to the one that now exists."""
     waiting = "tenant = 'local' AND may = 'send' AND deployment = '' AND owner = ? AND new_deployment = ?"
     database.write(f"UPDATE keys SET deployment = ? WHERE {waiting}", deployment, scope.owner, scope.new_deployment)
-
-
-def revoke_for_deployment(database: Database, deployment: str) -> None:
-    """Delete the tokens of a deleted deployment, whose id may be given to another."""
-    database.write("DELETE FROM keys WHERE tenant = 'local' AND deployment = ?", deployment)

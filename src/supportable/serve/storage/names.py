@@ -13,6 +13,7 @@ from typing import NamedTuple
 
 from supportable.serve.identifying.identity import ClusterIdentity, compare_identities, identity_from_json
 from supportable.serve.storage.database import Database, from_row
+from supportable.serve.storage.reports import ClusterNode
 
 NODE, CLUSTER = "node", "cluster"
 NAME_MAX = 150
@@ -99,26 +100,14 @@ def sharing_a_name(database: Database) -> list[NamedSystem]:
     return list(_load_systems(database.rows(query)))
 
 
-class ReportingNode(NamedTuple):
-    """A node that reports to a deployment."""
-
-    deployment: str
-    node: str
-
-
-def list_nodes_with_several_owners(database: Database) -> list[ReportingNode]:
+def list_nodes_with_several_owners(database: Database) -> list[ClusterNode]:
     """Return the reporting nodes whose name is in systems of different owners, unless it is a common one."""
     query = """
-        SELECT r.deployment, r.node FROM node_reports r CROSS JOIN system_names n CROSS JOIN systems s
-        WHERE r.tenant = 'local' AND n.tenant = r.tenant AND n.name = r.node AND n.kind = ? AND s.tenant = n.tenant AND s.id = n.system
-        GROUP BY r.deployment, r.node HAVING min(s.owner) != max(s.owner) AND count(*) < ? ORDER BY r.deployment, r.node"""
-    return [ReportingNode(row["deployment"], row["node"]) for row in database.rows(query, NODE, _COMMON_FROM)]
-
-
-def count_by_owner(database: Database) -> dict[str, int]:
-    """Return how many systems each owner has, in the order of their names."""
-    query = "SELECT owner, sum(systems) AS systems FROM answer_owners WHERE tenant = 'local' GROUP BY owner ORDER BY owner"
-    return {row["owner"]: int(row["systems"]) for row in database.rows(query)}
+        SELECT r.deployment, r.node, d.name, d.owner FROM node_reports r CROSS JOIN deployments d CROSS JOIN system_names n
+        CROSS JOIN systems s WHERE r.tenant = 'local' AND d.tenant = r.tenant AND d.id = r.deployment
+        AND n.tenant = r.tenant AND n.name = r.node AND n.kind = ? AND s.tenant = n.tenant AND s.id = n.system
+        GROUP BY 1, 2, 3, 4 HAVING min(s.owner) != max(s.owner) AND count(*) < ? ORDER BY 1, 2"""
+    return database.records(ClusterNode, query, NODE, _COMMON_FROM)
 
 
 def by_fleet(database: Database) -> dict[str, set[str]]:
@@ -152,24 +141,15 @@ def certain_pairs(systems: Iterable[NamedSystem], others: Iterable[NamedSystem])
                 yield system, other
 
 
-class MissingMember(NamedTuple):
-    """A `node` that has sent no report; the other fields describe its cluster."""
-
-    deployment: str
-    system: str
-    name: str
-    owner: str
-    node: str
-
-
-def missing_members(database: Database) -> list[MissingMember]:
+def missing_members(database: Database) -> list[ClusterNode]:
     """Return the members of reporting clusters that have sent no report."""
     query = """
-        SELECT o.deployment, s.id AS system, s.name, s.owner, m.name AS node FROM sources o
+        SELECT o.deployment, m.name AS node, d.name, d.owner FROM sources o
+        JOIN deployments d ON d.tenant = o.tenant AND d.id = o.deployment
         JOIN answers a ON a.tenant = o.tenant AND a.source = o.id
         JOIN systems s ON s.tenant = a.tenant AND s.answer = a.id
         JOIN system_names m ON m.tenant = s.tenant AND m.system = s.id AND m.kind = ?
         WHERE o.tenant = 'local' AND o.deployment IN (SELECT deployment FROM node_reports WHERE tenant = 'local')
         AND NOT EXISTS (SELECT 1 FROM node_reports n WHERE n.tenant = o.tenant AND n.deployment = o.deployment AND n.node = m.name)
-        ORDER BY 1, 5"""
-    return database.records(MissingMember, query, NODE)
+        ORDER BY 1, 2"""
+    return database.records(ClusterNode, query, NODE)

@@ -3,6 +3,7 @@
 from typing import Literal
 
 from supportable.serve.storage.database import Database
+from supportable.serve.storage.selection import Where
 from supportable.serve.storage.sources import AnswerSource
 
 type Owned = Literal["deployment", "case", "system", "risk"]
@@ -36,9 +37,10 @@ def by_deployment_called(database: Database, name: str) -> dict[str, str]:
     return {row["id"]: row["owner"] for row in database.rows(query, name, name, name)}
 
 
-def count_in_source(database: Database, source: AnswerSource) -> dict[str, int]:
-    """Return how many systems of a source each owner has, joined ones included."""
-    query = """
-        SELECT o.owner, sum(o.systems) AS systems FROM answers a CROSS JOIN answer_owners o
-        WHERE a.tenant = 'local' AND a.source = ? AND o.tenant = a.tenant AND o.answer = a.id GROUP BY 1 ORDER BY 1"""
-    return {row["owner"]: row["systems"] for row in database.rows(query, source.id)}
+def count_systems(database: Database, source: AnswerSource | None = None) -> dict[str, int]:
+    """Return how many systems each owner has, in one source or in all, joined ones included; in the order of their names."""
+    where = Where("tenant = 'local'")
+    if source:
+        where.add("answer IN (SELECT id FROM answers WHERE tenant = 'local' AND source = ?)", source.id)
+    query = f"SELECT owner, sum(systems) AS systems FROM answer_owners WHERE {where} GROUP BY 1 ORDER BY 1"  # noqa: S608 - values are bound
+    return {row["owner"]: row["systems"] for row in database.rows(query, *where.values)}

@@ -14,7 +14,7 @@ from supportable.advisor import Advice, Advisor
 from supportable.formatting.status import shown_status
 from supportable.serve import clock
 from supportable.serve.refusals import Refusal, changed_meanwhile, not_found
-from supportable.serve.storage import collection_dates, joined, keys
+from supportable.serve.storage import collection_dates, joined
 from supportable.serve.storage.answers import system_id
 from supportable.serve.storage.database import Database
 from supportable.serve.storage.knowledge import StoredEvidence, evidence_from_json, evidence_to_json, with_collected, with_deployment_name
@@ -194,9 +194,9 @@ class DeploymentStore(NamedTuple):
             if not part.fleet:
                 self.delete(part.name)
         joined.remove(database, system)
-        # The id may be given to another deployment.
+        # The id may be given to another deployment, so nothing may go on naming it.
         joined.forget_apart(database, system, joined.kept_apart_from(database, system))
-        keys.revoke_for_deployment(database, deployment)
+        database.write("DELETE FROM keys WHERE tenant = 'local' AND deployment = ?", deployment)
         database.write("UPDATE case_systems SET deployment = '' WHERE tenant = 'local' AND deployment = ?", deployment)
         database.write("DELETE FROM deployments WHERE tenant = 'local' AND id = ?", deployment)
 

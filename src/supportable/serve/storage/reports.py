@@ -8,8 +8,6 @@ from typing import NamedTuple
 
 from supportable.serve.storage.database import Database, from_row
 
-_SELECT = "SELECT node, heard_at, collected_at, digest, known, overdue FROM node_reports"
-
 
 class StoredReport(NamedTuple):
     """`heard_at` is when the report arrived, and `collected_at` when the node made it.
@@ -25,11 +23,10 @@ class StoredReport(NamedTuple):
     overdue: bool = False
 
 
-class SilentNode(NamedTuple):
-    """A node with the time of its last report, and the id, `name` and `owner` of its deployment."""
+class ClusterNode(NamedTuple):
+    """A node, with the id, `name` and `owner` of its deployment."""
 
     node: str
-    heard_at: str
     deployment: str
     name: str
     owner: str
@@ -37,7 +34,7 @@ class SilentNode(NamedTuple):
 
 def of_deployment(database: Database, deployment: str) -> dict[str, StoredReport]:
     """Return the reports of a deployment by node."""
-    rows = database.rows(f"{_SELECT} WHERE tenant = 'local' AND deployment = ? ORDER BY node", deployment)
+    rows = database.rows("SELECT * FROM node_reports WHERE tenant = 'local' AND deployment = ? ORDER BY node", deployment)
     return {row["node"]: from_row(StoredReport, row, overdue=bool(row["overdue"])) for row in rows}
 
 
@@ -77,13 +74,13 @@ def move_tokens(database: Database, *, of: str, to: str) -> None:
     database.write("UPDATE keys SET deployment = ? WHERE tenant = 'local' AND deployment = ?", to, of)
 
 
-def list_silent(database: Database, *, since: str) -> list[SilentNode]:
-    """Return the nodes whose last report arrived before a time."""
+def list_silent(database: Database, *, since: str) -> dict[ClusterNode, str]:
+    """Return when the last report of each node arrived, if that was before a time."""
     query = """
         SELECT n.deployment, d.name, d.owner, n.node, n.heard_at FROM node_reports n
         JOIN deployments d ON d.tenant = n.tenant AND d.id = n.deployment
         WHERE n.tenant = 'local' AND n.heard_at < ? ORDER BY d.id, n.node"""
-    return database.records(SilentNode, query, since)
+    return {from_row(ClusterNode, row): row["heard_at"] for row in database.rows(query, since)}
 
 
 def oldest_evidence_by_owner(database: Database) -> dict[str, str]:

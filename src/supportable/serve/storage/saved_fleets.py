@@ -36,6 +36,11 @@ def list_all(database: Database) -> list[ListedFleet]:
     return database.records(ListedFleet, "SELECT id, name, at, person FROM fleets WHERE tenant = 'local' ORDER BY id")
 
 
+def names(database: Database) -> dict[str, str]:
+    """Return the name of each fleet by its id."""
+    return {fleet.id: fleet.name for fleet in list_all(database)}
+
+
 def load(database: Database, fleet: str) -> Fleet:
     """Return a fleet by its id, with its secrets hidden."""
     query = "SELECT role, name, digest FROM fleet_files WHERE tenant = 'local' AND fleet = ? ORDER BY role"

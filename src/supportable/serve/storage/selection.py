@@ -49,6 +49,8 @@ class Selection(NamedTuple):
     """The first and last day of a range in which support ends. `ending` is the text of such an end."""
     ending: str = ""
     fleet: str = ""
+    source: str = ""
+    """The id of a fleet or a deployment as an `AnswerSource`. Unlike `fleet`, it selects no joined systems."""
     kept: bool = False
     """Whether to select only saved deployments, and no rows of fleets."""
     name: str = ""
@@ -196,6 +198,9 @@ def _add_end_conditions(where: Where, selection: Selection) -> Where:
 def _answer_conditions(selection: Selection) -> Where:
     """Return the conditions on an answer `a`."""
     where = Where("a.tenant = 'local'").among("a.status", selection.statuses).equal(a_fleet=selection.fleet)
+    if selection.source:
+        # With `a.source = ?`, SQLite reads all answers to save sorting them.
+        where.add("a.id IN (SELECT id FROM answers WHERE tenant = 'local' AND source = ?)", selection.source)
     if selection.kept:
         where.add("a.fleet = ''")
     if selection.group:

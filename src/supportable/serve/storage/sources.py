@@ -10,7 +10,7 @@ is empty for at once. Until that date they are moved on to each new day without 
 """
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from datetime import timedelta
 from hashlib import sha256
 from pathlib import Path
@@ -81,43 +81,17 @@ class FleetNotes(NamedTuple):
 
 
 class StoredDeployment(NamedTuple):
-    """A deployment with its latest facts: `known` is their JSON (see `knowledge.py`), and `digest` the digest of that."""
+    """A deployment with its latest facts: `known` is their JSON (see `knowledge.py`), and `digest` the digest of that.
+
+    `how` is the kind of the step that led to them, such as `reported`, and `person` the person or node that took it.
+    """
 
     name: str
     owner: str
     digest: str
     known: str
-
-
-class StepOrigin(NamedTuple):
-    """`how` a step in a deployment's history came about, such as `reported`, and the person or node that took it."""
-
     how: str
     person: str
-
-
-class LastExport(NamedTuple):
-    """When the export of the fleet with this `id` arrived, and what it `looks` like, as JSON."""
-
-    id: str
-    at: str
-    looks: str
-
-
-class SystemOfSource(NamedTuple):
-    """`summary` is the system's answer as JSON."""
-
-    name: str
-    owner: str
-    summary: str
-
-
-def find_deployment(database: Database, name: str) -> StoredDeployment | None:
-    """Return a deployment by its id, if it exists."""
-    query = """
-        SELECT d.name, d.owner, r.digest, r.known FROM deployments d
-        JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number WHERE d.tenant = 'local' AND d.id = ?"""
-    return next(iter(database.records(StoredDeployment, query, name)), None)
 
 
 class LastSeen(NamedTuple):
@@ -135,15 +109,12 @@ def last_seen(database: Database, source: AnswerSource) -> LastSeen | None:
 
 def load_deployment(database: Database, name: str) -> StoredDeployment:
     """Return a deployment by its id, or refuse the request."""
-    if (stored := find_deployment(database, name)) is None:
+    query = """
+        SELECT d.name, d.owner, r.digest, r.known, r.how, r.person FROM deployments d
+        JOIN readings r ON r.tenant = d.tenant AND r.deployment = d.id AND r.number = d.number WHERE d.tenant = 'local' AND d.id = ?"""
+    if (row := database.row(query, name)) is None:
         raise not_found("deployment")
-    return stored
-
-
-def last_step(database: Database, deployment: str) -> StepOrigin:
-    """Return the origin of the latest step of a deployment."""
-    query = "SELECT how, person FROM readings WHERE tenant = 'local' AND deployment = ? ORDER BY number DESC LIMIT 1"
-    return database.records(StepOrigin, query, deployment)[0]
+    return from_row(StoredDeployment, row)
 
 
 def set_owner(database: Database, name: str, owner: str) -> None:
@@ -167,52 +138,23 @@ def load_fleets(database: Database, address: Path | str) -> list[StoredFleet]:
     return stored
 
 
-def fleet_name(database: Database, fleet: str) -> str | None:
-    """Return the name of a fleet, `None` if it does not exist."""
-    row = database.row("SELECT name FROM fleets WHERE tenant = 'local' AND id = ?", fleet)
-    return row["name"] if row else None
-
-
-def list_exports(database: Database, *, before: str) -> list[LastExport]:
-    """Return the last export of each fleet that has had none since a time."""
-    return database.records(LastExport, "SELECT id, at, looks FROM fleets WHERE tenant = 'local' AND at < ? ORDER BY id", before)
-
-
-def each_listed_system(database: Database, source: AnswerSource) -> Iterator[SystemOfSource]:
-    """Yield the systems of a source, except those that are joined into a deployment."""
-    query = """
-        SELECT s.name, s.owner, a.summary FROM answers a CROSS JOIN systems s
-        WHERE a.tenant = 'local' AND a.source = ? AND s.tenant = a.tenant AND s.answer = a.id
-        AND NOT EXISTS (SELECT 1 FROM joined_systems j WHERE j.tenant = s.tenant AND j.system = s.id)"""
-    return (from_row(SystemOfSource, row) for row in database.each(query, source.id))
-
-
 def basis_of(database: Database, source: AnswerSource) -> AnswerBasis | None:
     """Return the inputs of the stored answers of a source, `None` if it has none yet."""
     row = database.row("SELECT facts, mapping, day, policy FROM sources WHERE tenant = 'local' AND id = ?", source.id)
     return None if row is None else from_row(AnswerBasis, row)
 
 
-def notes_of(database: Database, source: AnswerSource) -> FleetNotes:
-    """Return the remarks from reading a source."""
-    row = database.row("SELECT notes FROM sources WHERE tenant = 'local' AND id = ?", source.id)
-    # Schema 2 stored a further value before the remarks.
-    stored = json.loads(row["notes"]) if row else [()]
-    return FleetNotes(stored[-1], is_partial=stored[0] == _PARTIAL)
-
-
-def has_partial_fleet(database: Database, fleet: str = "") -> bool:
-    """Return whether a part was left out of this fleet's inventory, or of any."""
-    query = "SELECT fleet FROM sources WHERE tenant = 'local' AND fleet IS NOT NULL AND notes LIKE ?"
-    partial = [row["fleet"] for row in database.rows(query, f'["{_PARTIAL}"%')]
-    return fleet in partial if fleet else bool(partial)
-
-
-def list_skipped_ends(database: Database, fleet: str = "") -> list[str]:
-    """Return the ended programs that the mapping of this fleet skips, or that of any."""
-    query = "SELECT fleet, notes FROM sources WHERE tenant = 'local' AND fleet IS NOT NULL AND notes LIKE ?"
-    stored = [json.loads(row["notes"]) for row in database.rows(query, f'%{{"{_SKIPPED_ENDS}":%') if fleet in (row["fleet"], "")]
-    return sorted({program for *_, skipped, _ in stored for program in skipped[_SKIPPED_ENDS]})
+def notes_of(database: Database, fleet: str = "") -> FleetNotes:
+    """Return the remarks from reading a fleet, or those of all fleets together."""
+    rows = database.rows("SELECT notes FROM sources WHERE tenant = 'local' AND fleet IS NOT NULL AND ? IN ('', fleet)", fleet)
+    marks, notes = [], []
+    for row in rows:
+        # Schema 2 stored a further value before the remarks.
+        *before, remarks = json.loads(row["notes"])
+        marks += before
+        notes += remarks
+    skipped_ends = {program for mark in marks if isinstance(mark, dict) for program in mark.get(_SKIPPED_ENDS, ())}
+    return FleetNotes(notes, _PARTIAL in marks, sorted(skipped_ends))
 
 
 def advance_unchanged(database: Database, day: str, policy: str) -> None:

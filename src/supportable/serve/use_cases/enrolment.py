@@ -11,7 +11,7 @@ from supportable.serve import clock
 from supportable.serve.refusals import Refusal
 from supportable.serve.sources import matching
 from supportable.serve.storage import audit, events, keys
-from supportable.serve.storage.names import NamedSystem, ReportingNode
+from supportable.serve.storage.names import NamedSystem
 from supportable.serve.use_cases import node_reports
 from supportable.serve.use_cases.node_reports import BUNDLE, ReportReceipt
 from supportable.serve.use_cases.report_refusals import NEW_TOKEN_HINT
@@ -40,7 +40,7 @@ def enrol(call: Call) -> tuple[ReportReceipt, str]:
     token = keys.make_token(call.database, call.who._replace(may="send"), name=name, days=keys.NODE_TOKEN_LASTS.days, scope=scope)
     call.audit(audit.TOKEN, f"Enrolled the node {name}")
     if call.console.settings.notifications:
-        copies = matching.list_copies(call.database, ReportingNode(receipt.deployment, receipt.node))
+        copies = matching.list_copies(call.database, receipt.deployment, receipt.node)
         events.record(call.database, [_make_copy_event(receipt.node, system, offer.system) for system, offer in copies])
     return receipt, token
 

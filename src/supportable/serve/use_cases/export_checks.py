@@ -80,7 +80,7 @@ def check_export(call: Call, fleet: StoredFleet, uploads: Mapping[str, Path], *,
     with suspect_if_refused(HoldReason.UNREADABLE):
         size = _measure_export(call, fleet, uploads)
     count = size.systems
-    before = sum(ownership.count_in_source(call.database, fleet.source).values())
+    before = sum(ownership.count_systems(call.database, fleet.source).values())
     if not count:
         raise SuspectExport(HoldReason.EMPTY, [ErrorDetail(f"the export has no systems, and the fleet has {number(before)}")])
     if is_much_smaller(before, count):

@@ -261,11 +261,3 @@ def list_cut_off(call: Call, deployment: str) -> list[str]:
     served = {token.scope.node for token in all_tokens if tokens.can_report(database, call.console.settings, token)}
     # A token without a node serves all of them.
     return [node for node in reports.of_deployment(database, deployment) if served.isdisjoint(("", node, host_key(node)))]
-
-
-def last_heard(call: Call, stored: SavedDeployment) -> dict[str, str]:
-    """Return when each node was last heard from, empty for never; no nodes at all if none of them reports."""
-    heard = {node: report.heard_at for node, report in reports.of_deployment(call.database, stored.id).items()}
-    if not heard:
-        return {}
-    return {node: heard.get(node, "") for node in sorted({*heard, *node_names(stored.known.reading.deployment)})}

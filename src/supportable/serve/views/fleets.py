@@ -166,8 +166,7 @@ def _answer_tab(call: Call) -> Response:
     fleet = fleets.load(call)
     values = overview.progress_values(call, fleet.id) | overview.status_summary(call, {"fleet": fleet.id}, ends=5)
     chosen, database = systems.make_selection(call, values["filters"]), call.database
-    reading = sources.notes_of(database, sources.AnswerSource(fleet=fleet.id))
-    values["notes"] = reading.notes
+    values["notes"] = sources.notes_of(database, fleet.id).notes
     values["problems"] = overview.problems(call, chosen)
     values["owners"] = group_counts.by_owner(database, chosen)
     values["standing"] = standing.groups_of(database, chosen)
@@ -199,8 +198,7 @@ def _plan_tab(call: Call) -> Response:
     if call.sent.get("save"):
         return _full_report(call, kind="plan")
     fleet = fleets.load(call)
-    reading = sources.notes_of(call.database, sources.AnswerSource(fleet=fleet.id))
-    return plan_page(call, {"fleet": fleet.id}, fleet=fleet, notes=reading.notes)
+    return plan_page(call, {"fleet": fleet.id}, fleet=fleet, notes=sources.notes_of(call.database, fleet.id).notes)
 
 
 def _full_report(call: Call, *, kind: str) -> Response:

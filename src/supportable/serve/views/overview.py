@@ -142,7 +142,7 @@ def problems(call: Call, chosen: Selection) -> list[Tally]:
 def progress_values(call: Call, fleet: str = "", *, wait: bool = True) -> dict[str, Any]:
     """Return the checks that are running or have failed, and the names of the fleets that the user may see, for the macro `progress`."""
     pending = systems.list_pending(call, fleet, wait=wait)
-    names = {fleet.id: fleet.name for fleet in saved_fleets.list_all(call.database)}
+    names = saved_fleets.names(call.database)
     if call.who.owners is not None:
         names = {fleet: names[fleet] for fleet in selection.by_fleet(call.database, systems.make_selection(call, {})) if fleet in names}
     return {"pending": pending, "fleet_names": names}
