@@ -86,10 +86,11 @@ def test_its_step_precedes_a_system_on_which_it_does_not_run():
 def test_a_target_that_needs_the_new_system_is_installed_there():
     text = "os: Windows Server 2012 R2\ncluster: WSFC\nnodes: 2\napplication: file server\ndatabase: SQL Server 2012 Express\n"
 
-    move, migration = plan(text).steps
+    building, migration, cutover = plan(text).steps
 
     assert migration.title == "Migrate SQL Server 2012 Express to SQL Server 2025 Express on the new system"
-    assert "needs the new operating system" in migration.reason and not move.after and plan(text).target_met
+    assert "needs the new operating system" in migration.reason and not (building.after or migration.after)
+    assert cutover.title == "Migrate to the new cluster" and plan(text).target_met
 
 
 def test_a_step_that_joins_a_move_which_was_brought_forward_keeps_the_true_end():
@@ -99,7 +100,7 @@ def test_a_step_that_joins_a_move_which_was_brought_forward_keeps_the_true_end()
     planned = make.plan(read(text), Request(allow={"nodes.os.release": ("rhel-10",)}, reasons=False), ADVISOR.question(DAY, DAY))
 
     move = planned.advice.phases[-1]
-    assert move.steps[-1].program and (move.due.day, own_deadline(move.due).day) == ("2028-08-12", "2029-05-31")
+    assert move.steps[-2].program and (move.due.day, own_deadline(move.due).day) == ("2028-08-12", "2029-05-31")
 
 
 def test_a_problem_that_the_new_system_cures_needs_no_upgrade_before_the_end():

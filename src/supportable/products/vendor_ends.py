@@ -42,11 +42,13 @@ def _compare_builds(table: ProgramTable, match: ProgramMatch, day: str) -> Progr
     if not ends:
         return ProgramSupport(Standing.UNDATED, match.name)
     release = f"{match.product.title} {match.numbers[0]}"
+    # The target is in support even for the build that ends first.
+    target = choose_target(match.product, Cycle(str(match.numbers[0]), ends[0].day), table.life_cycles[ends[0].product].cycles, day)
     if ends[-1].is_over(day):
-        return ProgramSupport(Standing.ENDED, release, ends[-1]._replace(maintainer=match.product.vendor))
+        return ProgramSupport(Standing.ENDED, release, ends[-1]._replace(maintainer=match.product.vendor), target=target)
     if ends[0].is_over(day):
-        return ProgramSupport(Standing.WHOSE_BUILD, release, ends[0], ends[-1])
-    return ProgramSupport(Standing.SUPPORTED, release, ends[0])
+        return ProgramSupport(Standing.WHOSE_BUILD, release, ends[0], ends[-1], target)
+    return ProgramSupport(Standing.SUPPORTED, release, ends[0], target=target)
 
 
 def judge_cycles(match: ProgramMatch, cycles: Sequence[Cycle], dates: ProductCycles, maintainer: str, day: str) -> ProgramSupport:

@@ -8,7 +8,7 @@ from checklist_laws import is_in_order, letters
 from supportable import Advisor
 from supportable.evidence.plain_values import deployment_from
 from supportable.plan.library import plan_upgrade
-from supportable.plan.output.step_instructions import ASK_ABOUT_MOVE, FINISH_FIRST
+from supportable.plan.output.step_instructions import ASK_ABOUT_MOVE
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
 from supportable.upgrades.checklist import LEFT_TO_THE_GUIDE
 
@@ -43,7 +43,7 @@ EXCHANGE = ("certificate, and", "Receive connectors", "new DAG with", "incoming 
 WORK = {
     "gfs2 7": HANDOVER,
     "gfs2 8": HANDOVER,
-    "gfs2 9": (FINISH_FIRST, "copy the data from GFS2", "Unmount GFS2 on every old node", "address", "Shut the old cluster down"),
+    "gfs2 9": ("copy the data from GFS2", "Unmount GFS2 on every old node", "address", "Shut the old cluster down"),
     "ocfs2": ("unmount OCFS2 on every old node", "o2cluster", "Switch the clients", "Shut the old cluster down"),
     "dag": EXCHANGE,
     "dag 2016": EXCHANGE,

@@ -231,8 +231,9 @@ def test_an_offer_shows_only_what_the_pack_says_it_covers(advised):
 
 def test_a_setting_for_the_new_release_is_not_made_on_the_old_cluster(advised):
     """RHEL 7 keeps udpu; knet comes with the new cluster."""
-    ((system, setting),) = titles(advised("other", "RHEL 7.9", cluster="pacemaker, transport: udpu"))
+    ((system, setting, cutover),) = titles(advised("other", "RHEL 7.9", cluster="pacemaker, transport: udpu"))
     assert system.startswith("Build a new cluster") and setting.startswith("On the new cluster") and setting.endswith("knet")
+    assert cutover == "Migrate to the new cluster"
 
 
 def test_extended_support_expires_and_does_not_extend_to_another_release(advised):

@@ -1,7 +1,7 @@
 """Finds the cutover among the steps on a new cluster: the step in which the service leaves the old machines.
 
 After "Build a new cluster on RHEL 10 to replace both nodes", that is "Migrate to PostgreSQL 19". If the application keeps its release,
-the step that builds the cluster is the cutover too. A `phase` is all steps that are due together.
+the step that builds the cluster is the cutover too, unless further work there follows. A `phase` is all steps that are due together.
 """
 
 from collections.abc import Sequence
@@ -18,6 +18,10 @@ def find_migration(phase: Sequence[ScheduledStep]) -> ScheduledStep | None:
 
 def is_cutover(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> bool:
     """Return whether a step on a new cluster is the one that moves the service."""
+    if scheduled.program:
+        return not scheduled.program.has_only_dates  # A database has its own instructions for the cutover.
+    if any(other.only_cuts_over for other in phase):
+        return scheduled.only_cuts_over
     return scheduled.step.field == (WORKLOAD_RELEASE if find_migration(phase) else OS_RELEASE)
 
 

@@ -9,17 +9,24 @@ from supportable.names import issuer_name
 from supportable.plan.output.start_words import name_unjudged_programs
 
 
-def describe_result(after: Answer, *, before: Answer) -> str:
-    """Describe the status after a step, and a warning that no step removes. `before` is the answer before the whole plan."""
-    status, warning = printable(_describe_status(after, before)), printable(warning_of(after)).removesuffix(".")
+def describe_result(after: Answer, *, before: Answer, is_unchecked: bool = False) -> str:
+    """Describe the status after a step, and a warning that no step removes. `before` is the answer before the whole plan.
+
+    `is_unchecked` says that the steps have brought a release of which only the end is known. Whether that runs is then not promised.
+    """
+    status, warning = printable(_describe_status(after, before, is_unchecked=is_unchecked)), printable(warning_of(after)).removesuffix(".")
     return f"{status}. {warning}" if warning and not after.findings else status
 
 
-def _describe_status(after: Answer, before: Answer) -> str:
+def _describe_status(after: Answer, before: Answer, *, is_unchecked: bool) -> str:
     until = f" until {day_in_words(after.until)}" if after.until else ""
     unjudged = name_unjudged_programs(after)
     apart = f"apart from {unjudged}, " if unjudged else ""
     no_problem = f"{apart}nothing is known to be wrong" if unjudged else "no known problem"
+    if is_unchecked:
+        no_problem, until = f"{apart}no known end", until.replace("until", "before")
+    if after.status == SUPPORTED and is_unchecked:
+        return f"{no_problem}{until}{after.conditions_in_words}"
     if after.status == SUPPORTED:
         vendors = f" by {joined([issuer_name(issuer) for issuer in after.supporting])}" if after.supporting else ""
         return f"{apart}supported{vendors}{until}{after.conditions_in_words}"

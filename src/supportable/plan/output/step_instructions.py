@@ -34,7 +34,9 @@ OMITTED_PAIR = "The vendor's table does not list this release of the application
 UNCONFIRMED_PAIR = "Confirm with the application's vendor that this release runs on this operating system."
 UNKNOWN_PAIR = "Do not start until you know that your application runs on it."
 MOVE_DATA_FIRST = "Back up first, and move the data before you remove any storage."
-FINISH_FIRST = "Do the following steps on the new system too, before you move the data."
+NOT_CHECKED = "Only end dates are known: your applications and the requirements of the new release were not checked."
+INSTALL_AND_TEST = ("Install it, and carry over its settings.", "Test your applications on it.")
+ONE_CUTOVER = "Prepare and test this now. Its cutover, and what follows that, belongs to the cutover of the whole system."
 ASK_ABOUT_MOVE = "If it takes new machines, get from the vendor's guide how the data and the clients move, and how to retire the old ones."
 NEVER_TOGETHER = "Never run old and new nodes together."
 _FIND_CURRENT_DATA = (
@@ -59,18 +61,18 @@ class StepInstructions(NamedTuple):
         needed_parts = self._list_needed_parts()
         from_packs = _gather_from_packs(scheduled, self.fixes, needed_parts)
         leaves_old_nodes = WorkPhase.RETIRE in needed_parts and scheduled.site is not Site.HOSTS
-        cutover = self._prepare_cutover() if leaves_old_nodes else Checklist()
+        for_programs = self._describe_programs(leaves_old_nodes=leaves_old_nodes)
         # A pack may name the lowest version in its own words.
         said_by_packs = " ".join((*from_packs.warnings, *from_packs.before))
-        warnings = [*from_packs.warnings, *cutover.warnings, *_warn_of_mixed_nodes(scheduled), *self._warn_of_data_and_pair()]
+        warnings = [*from_packs.warnings, *for_programs.warnings, *_warn_of_mixed_nodes(scheduled), *self._warn_of_data_and_pair()]
         before = [
             *self._list_ways_to_skip(),
             *self._list_precautions(confirmation),
             *(_describe_minimum(minimum, scheduled) for minimum in minimums if str(minimum.version) not in said_by_packs),
             *from_packs.before,
-            *cutover.before,
+            *for_programs.before,
         ]
-        return from_packs._replace(warnings=tuple(dict.fromkeys(warnings)), before=tuple(dict.fromkeys(before)))
+        return Checklist(tuple(dict.fromkeys(warnings)), tuple(dict.fromkeys(before)), (*from_packs.do, *for_programs.do), from_packs.after)
 
     def has_work(self) -> bool:
         """Return whether anything says how to do the step. What to wait for between nodes is no procedure by itself."""
@@ -87,14 +89,19 @@ class StepInstructions(NamedTuple):
         is_node_work = scheduled.changes_release and impact is not Impact.CLUSTER_STOP
         return list_needed_parts(scheduled.procedure, is_cluster=not self.is_single_machine) if is_node_work or interrupts_each_node else ()
 
-    def _prepare_cutover(self) -> Checklist:
-        """Return what must not be forgotten when the service leaves the old machines."""
+    def _describe_programs(self, *, leaves_old_nodes: bool) -> Checklist:
+        """Return what a program's step must say beyond the packs, or else the programs that a cutover must not leave behind."""
+        change, is_on_new_cluster = self.scheduled.program, self.scheduled.site is Site.NEW_CLUSTER
+        if change and change.has_only_dates:
+            return Checklist(warnings=(NOT_CHECKED,), do=INSTALL_AND_TEST if is_on_new_cluster else ())
+        if change:
+            return Checklist(before=(ONE_CUTOVER,) if is_on_new_cluster else ())
         programs = list(dict.fromkeys(printable(program.full_name) for program in self.scheduled.other_programs))
-        them = "that" if len(programs) == 1 else "these"
-        left_behind = f"The old system also runs {joined(programs)}. Move {them} too, before you stop it."
-        on_new_cluster = [other.step for other in self.phase if other.site is Site.NEW_CLUSTER]
-        has_later_work = self.scheduled.site is Site.NEW_CLUSTER and self.scheduled.step is not on_new_cluster[-1]
-        return Checklist(warnings=(left_behind,) if programs else (), before=(FINISH_FIRST,) if has_later_work else ())
+        if not programs or not leaves_old_nodes:
+            return Checklist()
+        them, their = ("it", "its") if len(programs) == 1 else ("them", "their")
+        moving = f"Set {them} up on the new one first, and move {their} data and clients in this cutover."
+        return Checklist(warnings=(f"The old system also runs {joined(programs)}. {moving}",))
 
     def _warn_of_data_and_pair(self) -> Iterator[str]:
         scheduled = self.scheduled
@@ -114,7 +121,7 @@ class StepInstructions(NamedTuple):
         scheduled = self.scheduled
         is_on_new_cluster = scheduled.site is Site.NEW_CLUSTER
         # There, one step builds the cluster, and another may bring the application's new release.
-        builds_machines = scheduled.step.field == OS_RELEASE if is_on_new_cluster else scheduled.builds
+        builds_machines = scheduled.step.field == OS_RELEASE and scheduled.changes_release if is_on_new_cluster else scheduled.builds
         upgrade = (find_migration(self.phase) or scheduled) if is_on_new_cluster else scheduled
         ahead = list_real_names(node.name for node in self.planned.plan.deployment.nodes if node.name not in upgrade.nodes_behind)
         if builds_machines and upgrade.nodes_behind and ahead:
@@ -125,7 +132,7 @@ class StepInstructions(NamedTuple):
     def _list_precautions(self, confirmation: str | None) -> Iterator[str]:
         """Yield what to find out first, and the backup."""
         scheduled = self.scheduled
-        is_new_os = scheduled.step.field == OS_RELEASE
+        is_new_os = scheduled.step.field == OS_RELEASE and not scheduled.only_cuts_over
         if scheduled.pair is PairStatus.NO_TABLE and (scheduled.after is None or scheduled.after.answer.status != SUPPORTED):
             yield UNCONFIRMED_PAIR
         elif is_new_os and scheduled.pair is not PairStatus.OMITTED and _has_unknown_application(self.planned.advice.last):

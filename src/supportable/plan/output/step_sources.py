@@ -62,6 +62,8 @@ def ask_for_confirmation(
     scheduled: ScheduledStep, phase: Sequence[ScheduledStep], planned: Planned, *, has_instructions: bool
 ) -> str | None:
     """Return the request for what no public document of the vendor confirms: the procedure, or else the upgrade path."""
+    if scheduled.only_cuts_over:
+        return None
     procedure, move = _find_procedure(scheduled, phase), planned.basis.model.moves.get(scheduled.step.field)
     is_upgrade = scheduled.program or scheduled.step.field == CLUSTER_SOFTWARE or (move is not None and move.work in _UPGRADES)
     if is_upgrade and (procedure is None or not procedure.source.vendor):
@@ -71,7 +73,9 @@ def ask_for_confirmation(
     else:
         return None
     checked = scheduled.after or phase[-1].after
-    return f"{request} {printable(_name_vendor(scheduled, checked.answer if checked else planned.advice.before))}."
+    # A program on the new machines has no state of its own.
+    fallback = planned.advice.last if scheduled.program else planned.advice.before
+    return f"{request} {printable(_name_vendor(scheduled, checked.answer if checked else fallback))}."
 
 
 def _find_procedure(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> Procedure | None:

@@ -14,7 +14,7 @@ from supportable.facts.item_names import is_only_counted
 from supportable.facts.single_server import UNNAMED_NODES
 from supportable.formatting.words import joined, printable
 from supportable.names.keys import label
-from supportable.plan.output.cutover import find_migration
+from supportable.plan.output.cutover import is_cutover
 from supportable.plan.output.words import fill_in_title, list_real_names, lower_first
 from supportable.plan.schedule.scheduled_step import ScheduledStep, Site
 from supportable.plan.search.baseline import ANOTHER_NODE
@@ -60,6 +60,12 @@ class Machines(NamedTuple):
 def write_title(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machines: Machines, fix_title: str | None) -> str:
     """Return a step's title. `fix_title` is the first sentence of a rule's fix, for a step that has no words of its own."""
     step, value = scheduled.step, scheduled.step.values[0]
+    new_system = "the new machine" if machines.is_single else "the new cluster"
+    if scheduled.only_cuts_over:
+        return f"Migrate to {new_system}"
+    if scheduled.program and scheduled.program.has_only_dates and scheduled.site is Site.NEW_CLUSTER:
+        replacing = f"{scheduled.program.new.name} in place of {scheduled.program.old.full_name}"
+        return printable(f"On {new_system}, before the cutover: install {replacing}")
     if scheduled.program:
         # "Upgrade MySQL 8.0 to MySQL 8.4", "Upgrade the witness from Windows Server 2012 R2 to Windows Server 2025"
         old, new, other_machine = scheduled.program.old, scheduled.program.new, FIELDS[step.field].runs_on
@@ -95,7 +101,7 @@ def _title_new_cluster_work(
     if field == OS_RELEASE:  # "Build a new cluster on RHEL 10 to replace a and b, and migrate"
         old = machines.name(scheduled.step.items)
         title = f"Build a new {new} on {target}" + (f" to replace {old}" if old else "")
-        return title if find_migration(phase) else f"{title}, and migrate"
+        return f"{title}, and migrate" if is_cutover(scheduled, phase) else title
     if field == DOMAIN_ROLE:
         return f"Make the new {'machine a member server' if machines.is_single else 'machines member servers'} of the domain"
     if field == CLUSTER_SOFTWARE:

@@ -31,6 +31,7 @@ class StepWords:
         self._machines = Machines(len(deployment.nodes), is_counted=advice.start.node_list.complete, is_single=advice.is_single_machine)
         self._fixes = StepFixes([problem for problem in advice.before.findings if not problem.application], deployment.node_views())
         self._packs = [compiled for verdict in planned.plan.current_verdicts for compiled in verdict.packs]
+        self._unchecked_targets = {step.program.new.name for step in advice.steps if step.program and step.program.has_only_dates}
 
     def title(self, scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> str:
         return write_title(scheduled, phase, self._machines, self._fixes.find_title(scheduled))
@@ -50,7 +51,7 @@ class StepWords:
         interruptions = list_interruptions(scheduled, phase, fix_effects=effects, is_single_machine=is_single_machine)
 
         instructions = StepInstructions(scheduled, phase, self._planned, self._fixes, is_single_machine)
-        minimums = list(find_minimums(scheduled, phase, self._packs))
+        minimums = [] if scheduled.only_cuts_over else list(find_minimums(scheduled, phase, self._packs))
         confirmation = ask_for_confirmation(scheduled, phase, self._planned, has_instructions=instructions.has_work())
         checklist = instructions.gather(minimums, confirmation)
         unmet = [printable(note.sentence) for note in scheduled.prerequisites if note.state is PrerequisiteState.CONTRADICTED]
@@ -58,6 +59,7 @@ class StepWords:
         reason, sources = _give_reason(scheduled), cite_step(scheduled, phase, minimums)
         warnings = [f"Warning: {warning}" for warning in checklist.warnings]
         result = scheduled.after.answer if scheduled.after else None
+        is_unchecked = any(row.program.name in self._unchecked_targets for row in result.stack if row.program) if result else False
         return StepSummary(
             label=label,
             title=title,
@@ -71,7 +73,7 @@ class StepWords:
             way_back=_describe_way_back(scheduled),
             takes=self._estimate(scheduled, effects),
             shows_estimate=self._planned.basis.has_own_prices,
-            after=describe_result(result, before=self._planned.advice.before) if result else None,
+            after=describe_result(result, before=self._planned.advice.before, is_unchecked=is_unchecked) if result else None,
             conditions=printable(result.conditions_in_words) if result else None,
             source=sources.text,
             cited=sources.documents,

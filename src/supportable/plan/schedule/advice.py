@@ -73,6 +73,8 @@ class Advice(NamedTuple):
     hazards: tuple[Hazard, ...] = ()
     """What is wrong between the steps, if no safe order is known."""
     short_time: ShortTime | None = None
+    leaves_doubtful_program: bool = False
+    """Whether a program may have ended even after the steps, as a kept PHP 7.4 on RHEL 8 that may be Red Hat's package."""
 
     @property
     def work(self) -> tuple[Phase, ...]:

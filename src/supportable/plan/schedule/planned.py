@@ -92,8 +92,10 @@ class Planned(NamedTuple):
             return GateResult.UNDECIDED
         if plan.met and self.open_now and not self.falls_short:
             return GateResult.UNDECIDED
+        if (plan.met or plan.solutions) and self.falls_short:
+            return GateResult.NOT_MET
         if plan.met or plan.solutions:
-            return GateResult.NOT_MET if self.falls_short else GateResult.MET
+            return GateResult.UNDECIDED if self.advice.leaves_doubtful_program else GateResult.MET
         if not any(verdict.applies for verdict in plan.current_verdicts):
             return GateResult.NOTHING
         return GateResult.NOT_MET if plan.proven else GateResult.UNDECIDED

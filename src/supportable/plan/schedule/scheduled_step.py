@@ -4,12 +4,12 @@ The search's `PlanStep` says only which value a field gets. This record adds whe
 how, at what price, and the state after it.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
 from supportable.answer.problem import Problem
-from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE
+from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.facts.scopes import KnownValues
 from supportable.plan.model.cost_model import Price
@@ -70,6 +70,8 @@ class ProgramChange(NamedTuple):
     """Whether it is upgraded as on a single server, because the cluster is not known to run it."""
     other_names: frozenset[str] = frozenset()
     """What else the input calls the release that the program has today."""
+    has_only_dates: bool = False
+    """Whether no rule or procedure is known for it, so that the target was chosen by its end of support alone."""
 
 
 class ScheduledStep(NamedTuple):
@@ -94,6 +96,8 @@ class ScheduledStep(NamedTuple):
     other_programs: tuple[Program, ...] = ()
     """For a step of the main application: what else runs on its machines by then."""
 
+    only_cuts_over: bool = False
+    """Whether it moves the service to a new cluster that the steps before have set up. Its `step` repeats the operating system."""
     nodes_behind: tuple[str, ...] = ()
     """For a release or update of the application that some nodes have already: the other nodes."""
     replaceable_nodes: tuple[str, ...] = ()
@@ -133,9 +137,28 @@ class ScheduledStep(NamedTuple):
     @property
     def changes_release(self) -> bool:
         """Whether it installs other software, or another release or update of it."""
+        if self.only_cuts_over:
+            return False
         field = self.step.field
         is_release = field in (*MIGRATION_FIELDS, NODE_WORKLOAD_RELEASE, *RELEASE_SPECIFIC, HYPERVISOR)
         return is_release or bool(self.program or numbered_releases(field))
+
+
+def with_cutover_last(steps: Sequence[ScheduledStep], programs: Sequence[ScheduledStep] = ()) -> tuple[ScheduledStep, ...]:
+    """Return the steps with the cutover after all other work on a new cluster, which includes installing the `programs`.
+
+    The cutover is the migration of the application, if that comes last. Otherwise it becomes a step of its own.
+    """
+    on_new_cluster = [position for position, scheduled in enumerate(steps) if scheduled.site is Site.NEW_CLUSTER]
+    if len(on_new_cluster) + len(programs) < 2:
+        return tuple(steps)
+    build, end = steps[on_new_cluster[0]], on_new_cluster[-1]
+    last = steps[end]
+    if last.only_cuts_over or last.step.field == WORKLOAD_RELEASE:
+        return (*steps[:end], *programs, *steps[end:])
+    cutover = ScheduledStep(build.step, (), Site.NEW_CLUSTER, Goal(), Price(), per_node=False, only_cuts_over=True, facts=last.facts)
+    cutover = cutover._replace(after=last.after, other_programs=last.other_programs)
+    return (*steps[:end], last._replace(after=None), *programs, cutover, *steps[end + 1 :])
 
 
 def follow_steps(program: Program, steps: Iterable[ScheduledStep]) -> Program:

@@ -13,9 +13,9 @@ from supportable.formatting.words import joined
 from supportable.plan.schedule.due import Deadline, Due, Now, due_order, earliest
 from supportable.plan.schedule.evaluator import CheckedState, ResultEvaluator
 from supportable.plan.schedule.partial_work import new_value
-from supportable.plan.schedule.scheduled_step import ScheduledStep, Site, follow_steps
+from supportable.plan.schedule.scheduled_step import ScheduledStep, Site, follow_steps, with_cutover_last
 from supportable.plan.schedule.timetable import Phase
-from supportable.plan.stages.program_work import ProgramWork
+from supportable.plan.stages.program_work import ProgramWork, builds_cluster
 
 
 def split_phase(phase: Phase) -> Iterator[Phase]:
@@ -34,13 +34,15 @@ def interleave(parts: Sequence[Phase], work: list[ProgramWork], states: list[Dep
     finished: list[ScheduledStep] = []
     other_machine_steps = [scheduled.step for entry in work for scheduled in entry.steps if FIELDS[scheduled.step.field].runs_on]
 
+    def list_programs() -> list[Program]:
+        return [follow_steps(program, finished) for program in evaluator.deployment.programs]
+
     def check(main: Deployment) -> CheckedState:
         """Check a state of the main plan with the programs, and machines such as a witness, as the `finished` steps leave them."""
         forgotten = {step.field: states[0].fact(step.field) for step in other_machine_steps if step.field not in main.values}
         done = [scheduled.step for scheduled in finished]
         upgraded = {step.field: fact_for(new_value(step), INFERRED) for step in other_machine_steps if step in done}
-        programs = [follow_steps(program, finished) for program in evaluator.deployment.programs]
-        return evaluator.check(main.with_facts(forgotten | upgraded).with_programs(programs))
+        return evaluator.check(main.with_facts(forgotten | upgraded).with_programs(list_programs()))
 
     def check_again(steps: Sequence[ScheduledStep], programs: tuple[Program, ...]) -> tuple[ScheduledStep, ...]:
         return tuple(step._replace(after=step.after and check(step.after.deployment), other_programs=programs) for step in steps)
@@ -51,14 +53,21 @@ def interleave(parts: Sequence[Phase], work: list[ProgramWork], states: list[Dep
         for program_work in (entry for entry in in_order if entry.position == position):
             steps = []
             for step in program_work.steps:
-                finished.append(step)
-                steps.append(step._replace(after=check(main)))
+                if step not in finished:  # Otherwise it was a step of the move.
+                    finished.append(step)
+                    steps.append(step._replace(after=check(main)))
             state = check(main)
             yield Phase(program_work.due, tuple(steps), state.answer, choice={}, result=state.deployment, expires=None)
         if position < len(parts):
-            part, state = parts[position], check(parts[position].result)
-            running = tuple(state.deployment.list_running_programs())
-            main_steps, instead, rebuilding = (check_again(steps, running) for steps in (part.steps, part.instead, part.rebuilding))
+            part = parts[position]
+            running = tuple(part.result.with_programs(list_programs()).list_running_programs())
+            instead, rebuilding = check_again(part.instead, running), check_again(part.rebuilding, running)
+            # What goes to the new machines is installed there before the cutover.
+            following = [step for entry in in_order if entry.position == position + 1 for step in entry.steps]
+            installed = [step for step in following if step.site is Site.NEW_CLUSTER and builds_cluster(part)]
+            finished += installed
+            main_steps = with_cutover_last(check_again(part.steps, running), [step._replace(after=None) for step in installed])
+            state = check(part.result)
             yield part._replace(steps=main_steps, instead=instead, rebuilding=rebuilding, result=state.deployment, after=state.answer)
 
 

@@ -4,6 +4,8 @@ That plan is cut into *parts*. *Position* 0 is before the first part, position 1
 
 SQL Server 2017 ends in October 2027, and does not run on Windows Server 2025. If the main plan moves there in 2029, the upgrade of the
 program is due in October 2027. If it moves there today, the upgrade is due today, and comes first.
+
+A program with only end dates, such as PHP, is replaced by its end, or along with the operating system.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -11,16 +13,17 @@ from typing import NamedTuple, Protocol
 
 from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
-from supportable.answer.programs.dated import DatedProgram
+from supportable.answer.programs.dated import DatedProgram, describe_lasting, list_doubtful_programs
 from supportable.answer.programs.judging import RuledProgram
 from supportable.answer.programs.placing import place_other_machines
+from supportable.answer.programs.sorting import sort_programs
 from supportable.answer.stack_row import StackRow
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_PREFIX, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.instances import OWN_FIELDS
-from supportable.facts.programs import Program
+from supportable.facts.programs import Presence, Program
 from supportable.facts.short_term import long_term_only
 from supportable.formatting.words import day_in_words
 from supportable.names import name_of
@@ -39,13 +42,19 @@ from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.products.applications import PROGRAM_FIELDS, name_application, read_application
+from supportable.products.catalogue import find_listed_program
+from supportable.products.ends import Machine
 from supportable.products.main_application import make_main
+from supportable.products.standings import Standing
+from supportable.products.targets import choose_release, choose_role
 from supportable.upgrades.releases import is_later
 from supportable.upgrades.successors import longest_lasting
 from supportable.upgrades.upgrade_paths import find_upgrade_path
 
 _MAIN_APPLICATION_FIELDS = (WORKLOAD_PRODUCT, TOPOLOGY, *OWN_FIELDS)
 _NEEDS_NEW_OS = "The new release needs the new operating system."
+_LOST_WITH_OS = "Its support does not carry over to the new operating system."
+_WITH_OS = "Do this together with the change of the operating system, and test it beforehand."
 
 
 class PlanMain(Protocol):
@@ -83,6 +92,9 @@ class ProgramPlanner:
 
     def list_work(self, program: Program, limits: Limits) -> Iterator[ProgramWork]:
         """Yield the work for a program, each as late as its deadline and the main plan allow."""
+        if not read_application(program.full_name):
+            yield from self._list_work_by_dates(program, limits)
+            return
         waiting: _Need | None = None  # A need that no release meets on the operating systems so far.
         for position, state in enumerate(self.states):
             if waiting:
@@ -92,11 +104,74 @@ class ProgramPlanner:
                     waiting = None
             while need := waiting or self._find_need(program, position, limits):
                 work = self._plan_next_steps(program, position, limits, need)
-                if work is None:
+                if not work:
                     waiting = need._replace(reasons=tuple(dict.fromkeys((*need.reasons, _NEEDS_NEW_OS))))
                     break
-                yield work
-                program, waiting = follow_steps(program, work.steps), None
+                yield from work
+                program, waiting = follow_steps(program, (step for entry in work for step in entry.steps)), None
+
+    def _list_work_by_dates(self, program: Program, limits: Limits) -> Iterator[ProgramWork]:
+        """Yield the upgrades of a program without rules. On new machines it is installed in its target, even if it could wait."""
+        system_due: Due = Now()  # When the operating system of this position arrives.
+        for position in range(0 if limits.keep else len(self.states)):
+            previous = self._parts[position - 1] if position else None
+            if previous and any(step.step.field == OS_RELEASE for step in previous.steps):
+                system_due = previous.due
+            target = self._choose_target(program, position, limits)
+            need = target and self._find_need_by_dates(program, position, limits)
+            if not target or not need:
+                continue
+            if due_order(need.due) < due_order(system_due):
+                need = _Need(system_due, (_LOST_WITH_OS,))  # Red Hat's PHP 7.4 lasts as long as RHEL 8, and RHEL 10 has none.
+            site = Site.NODES
+            if previous and builds_cluster(previous):
+                need, site = need._replace(due=previous.due), Site.NEW_CLUSTER
+            elif position < len(self._parts) and due_order(need.due) >= due_order(self._parts[position].due):
+                continue  # On the same day, the next part comes first.
+            elif self._is_new_system(position) and due_order(need.due) == due_order(system_due):
+                need = need._replace(reasons=(*need.reasons, _WITH_OS))
+            upgrade = _make_step_without_procedure(program, target, need, field=WORKLOAD_RELEASE, value=target)._replace(site=site)
+            yield ProgramWork(position, need.due, (upgrade,))
+            program = follow_steps(program, [upgrade])
+
+    def _find_need_by_dates(self, program: Program, position: int, limits: Limits) -> _Need | None:
+        """Return why a program without rules must change. It may have ended, too, for only some of those who maintain it."""
+        state, is_new_system = self.states[position], self._is_new_system(position)
+        sorted_alone = sort_programs([program], state, self._evaluator.as_of)
+        release = find_listed_program(program)
+        if sorted_alone.undated and release and is_new_system and program.presence is Presence.RUNNING:
+            # It was the old distribution's package, which says nothing of the new one.
+            program = program._replace(name=release.name, version="")
+            sorted_alone = sort_programs([program], state, self._evaluator.as_of)
+        need = self._find_own_need(program, _with_only([program], state))
+        if need and need.reasons:
+            return need
+        if not is_as_wanted(program, limits):
+            return _Need(Now())
+        doubts = [dating for dating in sorted_alone.doubtful if dating.support.standing in (Standing.WHOSE_PACKAGE, Standing.WHOSE_BUILD)]
+        if not doubts:
+            return need
+        support, doubt = doubts[0].support, next(list_doubtful_programs(doubts, state)).doubt
+        reasons = [f"{support.release} {doubt.reason}."]  # "PHP 7.4 ended on 28 November 2022, unless it is Red Hat's package."
+        if not is_new_system:
+            lasting = [describe_lasting(support.release, support.other_end)] if support.other_end else []
+            reasons += [*lasting, "If yours is still maintained, this step can wait."]
+        return _Need(Now(), tuple(reasons))
+
+    def _is_new_system(self, position: int) -> bool:
+        return any(step.step.field == OS_RELEASE for part in self._parts[:position] for step in part.steps)
+
+    def _choose_target(self, program: Program, position: int, limits: Limits) -> str | None:
+        """Return the name of the release to move to by end dates; `None` if there is none, or the program has that already."""
+        if requested := limits.want.get(WORKLOAD_RELEASE) or limits.allow.get(WORKLOAD_RELEASE):
+            return None if program.full_name in requested or name_release(program.full_name) in requested else str(requested[-1])
+        state, release = self.states[position], find_listed_program(program)
+        its_nodes = [node.values for node in state.nodes if node.name == program.node] or state.node_views()
+        machine = Machine.from_facts(its_nodes[0])
+        if release is None:
+            return choose_role(program.full_name, machine)
+        is_new_system, is_installed = self._is_new_system(position), program.presence is Presence.INSTALLED
+        return choose_release(release, machine, self._evaluator.as_of, is_new_system=is_new_system, is_installed=is_installed)
 
     def plan_other_machines(self) -> Iterator[ProgramWork]:
         """Yield a step for each machine outside the cluster, such as a witness, whose release ends too early."""
@@ -148,7 +223,8 @@ class ProgramPlanner:
         # It is due before the next part: SQL Server 2017 ends before Windows Server 2019. On the same day, the part comes first.
         part = self._parts[position]
         part_due = Now() if isinstance(part.due, Now) else part.due
-        if own_need and due_order(own_need.due) < due_order(part_due):
+        joins_move = own_need and position and _can_join(own_need, self._parts[position - 1])
+        if own_need and (joins_move or due_order(own_need.due) < due_order(part_due)):
             return own_need
         # The next part would break it: SQL Server 2017 does not run on Windows Server 2025.
         failing = {problem.clause for problem in self.list_problems(program, state)}
@@ -160,27 +236,31 @@ class ProgramPlanner:
             reasons.append(f"Its support ends on {day_in_words(own_need.due.day)}.")
         return _Need(part_due, tuple(reasons))
 
-    def _plan_next_steps(self, program: Program, position: int, limits: Limits, need: _Need) -> ProgramWork | None:
-        """Return a program's next upgrade; `None` if it is kept, or no better release runs on the operating system."""
+    def _plan_next_steps(self, program: Program, position: int, limits: Limits, need: _Need) -> list[ProgramWork]:
+        """Return a program's next upgrade; none if it is kept, or no better release runs on the operating system."""
         candidates = self._evaluator.list_programs(_with_only([program], self.states[position]))
         judged = next((candidate for candidate in candidates if candidate.name == program.full_name), None)
         if limits.keep or judged is None:
-            return None
+            return []
         if isinstance(judged, DatedProgram):
-            # Only its end dates are known, as for Node.js, so there is nothing to search for.
-            if (target := _choose_target(judged, limits)) is None:
-                return None
+            # The distribution's package of a database has that one's dates, so there is nothing to search for.
+            if (target := self._choose_target(program, position, limits)) is None:
+                return []
             upgrade = _make_step_without_procedure(program, target, need, field=WORKLOAD_RELEASE, value=target)
-            return ProgramWork(position, need.due, (upgrade,))
+            return [ProgramWork(position, need.due, (upgrade,))]
 
         assert isinstance(judged, RuledProgram), "a program is judged by its dates or by rules"
         advice = self._plan_alone(program, judged.assessment.stated, position, limits)
         steps = _take_upgrades(advice, program, need, first_phase_only=not limits.allow)
         if not steps:
-            return None
-        if len(steps) == 1 and position > 0:
-            steps = [_join_move(steps[0], need, self._parts[position - 1], advice.start)]
-        return ProgramWork(position, need.due, tuple(steps), tuple(offer for offer in advice.offers if offer.field == WORKLOAD_RELEASE))
+            return []
+        offers = tuple(offer for offer in advice.offers if offer.field == WORKLOAD_RELEASE)
+        if position and _can_join(need, self._parts[position - 1]) and (joined := _join_move(steps, advice.start)):
+            # MySQL 5.7 gets 8.0 on the old machines, and then migrates to 8.4.
+            *stops, migration = joined
+            on_old_machines = [ProgramWork(position - 1, self._parts[position - 1].due, tuple(stops))] if stops else []
+            return [*on_old_machines, ProgramWork(position, need.due, (migration,), offers)]
+        return [ProgramWork(position, need.due, tuple(steps), offers)]
 
     def _plan_alone(self, program: Program, alone: Deployment, position: int, limits: Limits) -> Advice:
         """Plan for a program as the main application, because the search knows only one. The operating system stays as it is."""
@@ -223,18 +303,10 @@ def _describe_problem(problem: Problem) -> str:
     return f"{problem.text.removesuffix('.')}, unless {problem.unless}." if problem.unless else problem.text
 
 
-def _choose_target(judged: DatedProgram, limits: Limits) -> str | None:
-    """Return the name of the release to move to; `None` if the program has that already."""
-    if requested := limits.want.get(WORKLOAD_RELEASE) or limits.allow.get(WORKLOAD_RELEASE):
-        return None if judged.name in requested or name_release(judged.name) in requested else str(requested[-1])
-    target = judged.support.target
-    # A date of the distribution holds only for its own package.
-    return f"{target} (distribution's package)" if target and judged.end.system else target
-
-
 def _make_step_without_procedure(program: Program, name: str, need: _Need, *, field: str, value: Value | Absence) -> ScheduledStep:
     step = PlanStep(StepKind.CHANGE, field, items=(), old=(), values=(value,))
-    change = ProgramChange(program, program._replace(name=name, version=""), need.reasons, is_alone=True)
+    new = program._replace(name=name, version="")
+    change = ProgramChange(program, new, need.reasons, is_alone=True, has_only_dates=field == WORKLOAD_RELEASE)
     return ScheduledStep(step, along=(), site=Site.NODES, purpose=Goal(), price=Price(), per_node=False, program=change)
 
 
@@ -253,12 +325,27 @@ def _take_upgrades(advice: Advice, program: Program, need: _Need, *, first_phase
     return upgrades
 
 
-def _join_move(upgrade: ScheduledStep, need: _Need, previous: Phase, start: Deployment) -> ScheduledStep:
-    """If the previous part moves to new machines, the upgrade cannot wait and one migration reaches its release, make it that migration."""
+def builds_cluster(part: Phase) -> bool:
+    """Return whether a part moves the system to new machines, in one cutover."""
+    return any(step.site is Site.NEW_CLUSTER for step in part.steps)
+
+
+def _can_join(need: _Need, previous: Phase) -> bool:
+    """Return whether the previous part moves to new machines, and an upgrade cannot wait any longer than that."""
     moves = any(step.builds and step.step.field == OS_RELEASE for step in previous.steps)
-    if not moves or due_order(need.due) > due_order(previous.due) or upgrade.step.field != WORKLOAD_RELEASE:
-        return upgrade
-    match find_upgrade_path(start.node_views(), new_values([upgrade.step]), new_cluster=True).hops:
-        case [migration]:
-            return upgrade._replace(site=Site.NEW_CLUSTER, procedure=migration.procedure, prerequisites=migration.prerequisites)
-    return upgrade
+    return moves and due_order(need.due) <= due_order(previous.due)
+
+
+def _join_move(upgrades: Sequence[ScheduledStep], start: Deployment) -> list[ScheduledStep]:
+    """Return the upgrades with a migration to the new machines as the last; none if the vendor's way there has other stops."""
+    first, last = upgrades[0], upgrades[-1]
+    assert first.program and last.program
+    if last.step.field != WORKLOAD_RELEASE:
+        return []
+    hops = find_upgrade_path(start.node_views(), new_values([last.step]), new_cluster=True).hops
+    if len(hops) == 1:
+        upgrades = [last._replace(program=first.program._replace(new=last.program.new))]
+    elif len(hops) != len(upgrades):
+        return []
+    migration = upgrades[-1]._replace(site=Site.NEW_CLUSTER, procedure=hops[-1].procedure, prerequisites=hops[-1].prerequisites)
+    return [*upgrades[:-1], migration]

@@ -9,12 +9,14 @@ from collections.abc import Callable, Iterator, Sequence
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
 from supportable.answer.programs.main_instance import with_most_urgent_instance
+from supportable.answer.programs.placing import choose_surest
 from supportable.answer.status import SUPPORTED
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.programs import Program
+from supportable.facts.programs import Presence, Program
 from supportable.facts.short_term import long_term_only
+from supportable.facts.system_roles import find_system_of_role
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.option_values import AllowedValues, parse_field_values
 from supportable.plan.model.program_limits import is_other_instance, name_product, name_release
@@ -33,7 +35,10 @@ from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import answer_with_warnings
 from supportable.policy.engine.topics import with_unused
 from supportable.products.applications import read_application
+from supportable.products.catalogue import find_listed_program
+from supportable.products.ends import Machine, find_support
 from supportable.products.main_application import make_main
+from supportable.products.undated import lacks_release
 
 
 def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Deployment, *, among_many: bool) -> Planned:
@@ -99,6 +104,7 @@ def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evalua
         expires=earliest([advice.expires, find_first_end(last.stack)]),
         hazards=tuple(_list_hazards([step for phase in phases for step in phase.steps], advice, before)),
         short_time=find_short_time(phases, evaluator),
+        leaves_doubtful_program=any(row.has_open_name and not lacks_release(row.product) for row in last.stack),
     )
     effects = main.limit_effects._replace(ended_targets=(*main.limit_effects.ended_targets, *missed_targets))
     return main._replace(plan=plan, advice=advice, limit_effects=effects)
@@ -108,14 +114,12 @@ def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limi
     """Return the work for all programs, and the `--want` values for them that it does not meet."""
     work: list[ProgramWork] = []
     missed_targets: list[EndedTarget] = []
-    # A program is listed again for each node whose operating system gives it another date.
-    by_name = {judged.name: judged for judged in evaluator.list_further_programs(evaluator.deployment) if not judged.is_on_other_machine}
-    for judged in by_name.values():
-        program = upgraded = judged.program
+    for program, names in _list_programs(evaluator).items():
+        upgraded = program
         own_limits = _find_limits(limits, program, evaluator.deployment)
         for entry in planner.list_work(program, own_limits):
             upgraded = follow_steps(upgraded, entry.steps)
-            steps = tuple(step._replace(program=step.program and step.program._replace(other_names=judged.names)) for step in entry.steps)
+            steps = tuple(step._replace(program=step.program and step.program._replace(other_names=names)) for step in entry.steps)
             work.append(entry._replace(steps=steps))
         if not is_as_wanted(upgraded, own_limits):
             product = name_product(program.full_name)
@@ -123,6 +127,24 @@ def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limi
             texts = (problem.text for problem in planner.list_problems(wanted, planner.states[-1]))
             missed_targets.append(EndedTarget(product, next(texts, f"No upgrade is known from {program.full_name} to {wanted.name}.")))
     return [*work, *planner.plan_other_machines()], missed_targets
+
+
+def _list_programs(evaluator: ResultEvaluator) -> dict[Program, frozenset[str]]:
+    """Return one record of each release that may need a step, with all its names. One that has no date today may get one on the way."""
+    # A program is listed again for each node whose operating system gives it another date.
+    by_name = {judged.name: judged for judged in evaluator.list_further_programs(evaluator.deployment) if not judged.is_on_other_machine}
+    judged_names = {name for judged in by_name.values() for name in (judged.name, *judged.names)}
+    by_release: dict[str, list[Program]] = {}
+    for program in evaluator.deployment.programs:
+        if program.presence is Presence.MENTIONED or program.full_name in judged_names or read_application(program.full_name):
+            continue
+        release = find_listed_program(program)
+        if release and not release.product.has_rules:
+            by_release.setdefault(find_support(release, Machine(), evaluator.as_of).release, []).append(program)
+        elif find_system_of_role(program.full_name):
+            by_release.setdefault(program.full_name, []).append(program)
+    others = {choose_surest(records): frozenset(record.full_name for record in records) for _, records in sorted(by_release.items())}
+    return {judged.program: judged.names for judged in by_name.values()} | others
 
 
 def _account_for_programs(main: Planned, *, has_steps: bool, before: Answer) -> Plan:
@@ -168,8 +190,11 @@ def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> 
 
 def _list_hazards(steps: Sequence[ScheduledStep], main: Advice, before: Answer) -> Iterator[Hazard]:
     """Yield the main plan's hazards with their new numbers, and the problems that a program has only on the way."""
-    numbers = [number for number, step in enumerate(steps, 1) if step.program is None]
-    yield from (hazard._replace(number=numbers[hazard.number - 1]) for hazard in main.hazards)
+    # The main plan may not have had the cutover as a step of its own, so that one is not counted.
+    numbers = [number for number, step in enumerate(steps, 1) if step.program is None and not step.only_cuts_over]
+    for hazard in main.hazards:
+        count = sum(not step.only_cuts_over for step in main.steps[: hazard.number])
+        yield hazard._replace(number=numbers[count - 1])
     last = steps[-1].after.answer if steps and steps[-1].after else before
     reported = {problem.clause for answer in (before, last) for problem in answer.findings if problem.application}
     for number, step in enumerate(steps, 1):

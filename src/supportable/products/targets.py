@@ -1,0 +1,47 @@
+"""Chooses the release that replaces a program with only end dates: a package of the machine's distribution, or the vendor's own.
+
+>>> from supportable.products.catalogue import find_release
+>>> choose_release(find_release("PHP 7.4"), Machine("debian-13"), "2027-01-05", is_new_system=True)
+"PHP 8.4 (distribution's package)"
+>>> choose_role("AD FS 2012 R2", Machine("windows-server-2025"))
+'AD FS 2025'
+"""
+
+from supportable.facts.system_roles import find_system_of_role, match_role
+from supportable.products.catalogue import Release, load_table
+from supportable.products.ends import Machine, find_support
+from supportable.products.standings import Standing
+from supportable.program_dates.records import Origin, numbers_of, order_end
+
+
+def choose_release(release: Release, machine: Machine, day: str, *, is_new_system: bool, is_installed: bool = False) -> str | None:
+    """Return the name of what lasts longer on a machine, if anything does. A package stays one, and a new system offers its own."""
+    present = find_support(release, machine, day, is_installed=is_installed)
+    lasting_end = present.end if present.standing is Standing.SUPPORTED else None
+    is_package = bool(present.end and present.end.system)
+    if is_package or (is_new_system and machine.find_origin(release.origin) is not Origin.VENDOR):
+        if package := _choose_package(release, machine, outlasting=order_end(lasting_end.day) if lasting_end else day):
+            return f"{package} (distribution's package)"
+    if is_package and lasting_end:
+        return None
+    return find_support(release.with_origin(Origin.VENDOR), machine, day).target
+
+
+def _choose_package(release: Release, machine: Machine, *, outlasting: str) -> str | None:
+    """Return the distribution's package that lasts longest, of those that have a date and are no older than a release."""
+    distribution = load_table().distributions.get(machine.system or "")
+    candidates = []
+    for cycle in distribution.ships.get(release.product.id, ()) if distribution else ():
+        numbers = numbers_of(cycle.name)
+        if not cycle.is_open and cycle.last_day > outlasting and numbers >= numbers_of(release.version)[: len(numbers)]:
+            candidates.append(cycle)
+    best = max(candidates, key=lambda cycle: (cycle.last_day, numbers_of(cycle.name)), default=None)
+    return f"{release.product.title} {best.name}" if best else None
+
+
+def choose_role(name: str, machine: Machine) -> str | None:
+    """Return a role with the year of the machine's operating system, if its name has an earlier year."""
+    role = match_role(name)
+    year_of = {release: year for year, release in role.releases_by_year.items()} if role else {}
+    old, new = year_of.get(find_system_of_role(name) or ""), year_of.get(machine.system or "")
+    return f"{name.partition(' 20')[0]} {new.upper().replace('-', ' ')}" if old and new and old < new else None
