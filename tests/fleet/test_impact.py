@@ -63,3 +63,14 @@ def test_no_best_set_is_claimed_for_too_many_changes(monkeypatch):
     monkeypatch.setattr(impact, "TRIES_MAX", 10)
 
     assert ChangeRanker(found).list_rounds() == tuple(step._replace(best=None) for step in whole)
+
+
+@given(FOUND, st.integers(1, 9))
+def test_plans_that_only_upgrade_programs_come_first_and_leave_the_order_alone(found, deployments):
+    """Such a plan has no changes, so no change gets the credit for it."""
+    others = [group for group in found if group.plan]
+
+    rounds = ChangeRanker([*others, LiftableGroup(deployments, 0, frozenset())]).list_rounds()
+
+    expected = [((), deployments), *((step.changes, step.lifts) for step in ChangeRanker(others).list_rounds())]
+    assert [(step.changes, step.lifts) for step in rounds] == expected

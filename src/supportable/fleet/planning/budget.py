@@ -25,7 +25,7 @@ class _Booking(NamedTuple):
     """One move of one system, or of the hosts below it."""
 
     move: ReleaseMove
-    day: str
+    quarter: str
     system: ListedSystem
     hosts: HostUpgrade | None = None
 
@@ -43,9 +43,9 @@ def make_budget(systems: Iterable[ListedSystem], plans: Iterable[ConfigurationPl
     """Return the sheet of the budget. `plans` has the plan of each system, or `None` if no rule covers it."""
     bookings: dict[object, list[_Booking]] = {}
     for system, plan in zip(systems, plans, strict=True):
-        for booking in _list_bookings(system, plan, today):
+        for booking in _skip_stops(_list_bookings(system, plan, today)):
             # An upgrade of hosts is one line, in whichever quarter each guest needs it.
-            key = booking.move if booking.hosts else (booking.move, name_quarter(booking.day))
+            key = booking.move if booking.hosts else (booking.move, booking.quarter)
             bookings.setdefault(key, []).append(booking)
     lines = sorted(map(_add_up, bookings.values()), key=lambda line: (line.quarter, line.move.product.casefold(), line.move.target))
     columns: list[Column[_Line]] = [
@@ -66,12 +66,22 @@ def _list_bookings(system: ListedSystem, plan: ConfigurationPlan | None, today: 
     lacks_full_plan = plan is None or not tasks or plan.outcome is Outcome.NO_WAY
     if lacks_full_plan and answer.group in URGENT:
         # It gets a line too, so that the budget does not look complete.
-        yield _Booking(_NOT_PLANNED, today if answer.needs_action else answer.until or today, system)
+        yield _Booking(_NOT_PLANNED, name_quarter(today if answer.needs_action else answer.until or today), system)
     for task in tasks:
         for move in task.moves or [ReleaseMove("Other work", "; ".join(task.titles))]:
             # Extended support makes time for the other steps, so it must be bought at once.
             day = today if move.is_extension else due_day(task.due, today=today)
-            yield _Booking(move, day, system, task.hosts)
+            yield _Booking(move, name_quarter(day), system, task.hosts)
+
+
+def _skip_stops(bookings: Iterable[_Booking]) -> list[_Booking]:
+    """Join the moves of a system within a quarter: A to B and B to C become A to C."""
+    joined: list[_Booking] = []
+    for booking in bookings:
+        stops = [earlier for earlier in joined if (earlier.quarter, earlier.move.target) == (booking.quarter, booking.move.product)]
+        joined = [earlier for earlier in joined if earlier not in stops]
+        joined += [stop._replace(move=ReleaseMove(stop.move.product, booking.move.target)) for stop in stops] or [booking]
+    return joined
 
 
 def name_quarter(day: str) -> str:
@@ -84,9 +94,9 @@ def name_quarter(day: str) -> str:
 
 
 def _add_up(bookings: Sequence[_Booking]) -> _Line:
-    first = min(bookings, key=lambda booking: booking.day)
+    first = min(bookings, key=lambda booking: booking.quarter)
     systems = [booking.system for booking in bookings if not (booking.hosts and booking.hosts.is_guest)]
-    return _Line(first.move, name_quarter(first.day), systems, guests=len(bookings) - len(systems))
+    return _Line(first.move, first.quarter, systems, guests=len(bookings) - len(systems))
 
 
 def _name_systems(line: _Line) -> list[str]:

@@ -21,7 +21,7 @@ from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.fleet.planning.impact import Change
-from supportable.fleet.planning.tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step
+from supportable.fleet.planning.tasks import Task, is_end_of_hosts, list_tasks, list_work, make_plain_step, with_usual_names
 from supportable.formatting.words import capitalised, day_in_words, printable
 from supportable.plan.make import Planning
 from supportable.plan.output.offer_words import describe_offer
@@ -160,6 +160,7 @@ def with_urgent_work(plan: ConfigurationPlan, answer: Answer | None, until: str)
 
 def summarise_plan(planned: Planned) -> ConfigurationPlan:
     """Extract the parts of a plan that fleet reports count."""
+    planned = planned._replace(advice=with_usual_names(planned.advice, planned.basis.as_of))
     search, advice = planned.plan, planned.advice
     outcome = _decide_outcome(planned)
     # From RHEL 4, the search finds no upgrade path. The user still gets a task: "Move to a release that is still supported".

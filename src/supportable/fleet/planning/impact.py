@@ -107,18 +107,16 @@ class ChangeRanker:
         lacking = Counter[_Bits]()
         for plan in unfinished:
             lacking[plan & ~made] += self._deployments_by_plan[plan]
+        if 0 in lacking:
+            return 0  # A plan that only upgrades further programs has no changes. In a later round, a change would get the credit for it.
         candidates = sorted(lacking, key=lambda added: (-lacking[added], added))
 
         def rank(added: _Bits) -> tuple[float, float, _Bits]:
             finished = _list_finished(unfinished, made | added)
             gain = self._count_deployments(finished)
-            return -gain / max(1, added.bit_count()), self._total_cost(finished) / gain, added
+            return -gain / added.bit_count(), self._total_cost(finished) / gain, added
 
-        # A plan that only upgrades further programs has no changes. Any other candidate lifts it too, so the next one replaces it.
-        best: _Bits = 0
-        for added in candidates[:CANDIDATES_MAX]:
-            best = min(best, added, key=rank) if best else added
-        return best
+        return min(candidates[:CANDIDATES_MAX], key=rank)
 
     def _rank_all_sets(self) -> list[_Bits]:
         """Return all sets of changes, first the one that lifts the most; or none if there are too many."""

@@ -42,19 +42,18 @@ class Obstacle(NamedTuple):
     text: str
     deployments: int
     example_key: str
-    clauses: tuple[str, ...] = ()
+    clauses: tuple[str, ...]
 
 
 class OpenPoints(NamedTuple):
     """What the jobs leave open. Each entry has its number of deployments, and the largest is first."""
 
     blockers: Sequence[Obstacle]
-    waiting: Sequence[Obstacle]
-    """The problems that cannot be planned for until a question is answered."""
+    waiting: int
+    """The number of deployments with problems that cannot be planned for until a question is answered."""
     keys_without_plan: Mapping[str, Sequence[str]]
-    """The deployments of those two lists, by what stands in their way."""
+    """The deployments of both kinds, by what stands in their way."""
     # These add up the plans' attributes of the same names, which `ConfigurationPlan` describes.
-    checks: NameCounts
     early_ends: NameCounts
     offers: NameCounts
     questions: NameCounts
@@ -110,22 +109,19 @@ def list_open_points(configurations: Sequence[Configuration]) -> OpenPoints:
     def count(texts_of: Callable[[ConfigurationPlan], Iterable[str]]) -> NameCounts:
         return count_systems_by_text((texts_of(configuration.plan), configuration.deployments) for configuration in configurations)
 
-    blockers, waiting = [], []
+    blockers = []
     keys_without_plan = defaultdict[str, list[str]](list)
     for configuration in configurations:
         plan, deployments, keys = configuration.plan, configuration.deployments, configuration.keys
         if plan.outcome is Outcome.NO_WAY:
             blockers.append(Obstacle(" ".join(plan.obstacles), deployments, keys[0], plan.blocking_clauses))
-        elif plan.waiting_problems:
-            waiting.append(Obstacle(_join_once(plan.waiting_problems), deployments, keys[0]))
         reasons = plan.obstacles if plan.outcome is Outcome.NO_WAY else plan.waiting_problems
         if reasons:
-            keys_without_plan[_join_once(reasons)] += keys
+            keys_without_plan[" ".join(dict.fromkeys(reasons))] += keys
     return OpenPoints(
         blockers=sorted(_add_up(blockers), key=lambda obstacle: (-obstacle.deployments, obstacle.clauses)),
-        waiting=sorted(_add_up(waiting), key=lambda obstacle: (-obstacle.deployments, obstacle.text)),
+        waiting=sum(configuration.deployments for configuration in configurations if configuration.plan.waiting_problems),
         keys_without_plan={reason: sorted(keys) for reason, keys in sorted(keys_without_plan.items())},
-        checks=count(lambda plan: plan.checks),
         early_ends=count(lambda plan: plan.early_ends),
         offers=count(lambda plan: plan.offers),
         questions=count(lambda plan: plan.questions),
@@ -141,7 +137,3 @@ def _add_up(obstacles: Iterable[Obstacle]) -> Iterable[Obstacle]:
         earlier = by_cause.get(cause)
         by_cause[cause] = earlier._replace(deployments=earlier.deployments + obstacle.deployments) if earlier else obstacle
     return by_cause.values()
-
-
-def _join_once(sentences: Iterable[str]) -> str:
-    return " ".join(dict.fromkeys(sentences))

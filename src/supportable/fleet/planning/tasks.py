@@ -15,7 +15,7 @@ In December 2026, a cluster on Windows Server 2012 R2 whose hosts have vSphere 6
 A `PlanSummary` has the same phases and steps in words.
 """
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import takewhile
 from typing import NamedTuple
 
@@ -37,6 +37,9 @@ from supportable.plan.schedule.migration import VALIDATION
 from supportable.plan.schedule.scheduled_step import ScheduledStep, Site
 from supportable.plan.schedule.timetable import Phase
 from supportable.policy.tables.procedures import host_fields
+from supportable.products.applications import name_application, read_application
+from supportable.products.catalogue import find_listed_program
+from supportable.products.ends import Machine, find_support
 from supportable.upgrades.releases import name_major_release
 
 _CHECK_HOST = "First check that the host supports a virtual machine's new operating system: the host's release is not known."
@@ -70,7 +73,7 @@ class Task(NamedTuple):
     waits_for: str | None = None
     """The release that a guest's hosts must have first."""
     moves: tuple[ReleaseMove, ...] = ()
-    """What it changes, for a budget. A release that is only a stop on the way is left out."""
+    """What its steps change, in their order, for a budget."""
 
     @property
     def titles(self) -> tuple[str, ...]:
@@ -93,6 +96,25 @@ class _Step(NamedTuple):
 
     scheduled: ScheduledStep
     summary: StepSummary
+
+
+def with_usual_names(advice: Advice, today: str) -> Advice:
+    """Name each program's old release in one way, so that `Tomcat 9` and `Tomcat 9.0.85` get one task: that for Apache Tomcat 9.0."""
+
+    def rename(scheduled: ScheduledStep) -> ScheduledStep:
+        if scheduled.program is None:
+            return scheduled
+        old = scheduled.program.old
+        if facts := read_application(old.full_name):
+            old = old._replace(name=name_application(facts), version="")
+        elif release := find_listed_program(old):
+            old = old._replace(name=find_support(release, Machine(), today).release, version="")
+        return scheduled._replace(program=scheduled.program._replace(old=old))
+
+    def rename_in(phases: Sequence[Phase]) -> tuple[Phase, ...]:
+        return tuple(phase._replace(steps=tuple(map(rename, phase.steps))) for phase in phases)
+
+    return advice._replace(phases=rename_in(advice.phases), meanwhile=rename_in(advice.meanwhile))
 
 
 def list_tasks(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, ...]:
@@ -246,7 +268,7 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
         lagging_nodes=lagging_nodes,
         checks=checks,
         hours=hours,
-        moves=_join_moves(move for step in steps if (move := _find_move(step.scheduled, advice))),
+        moves=tuple(move for step in steps if (move := _find_move(step.scheduled, advice))),
     )
 
 
@@ -254,10 +276,7 @@ def _find_move(scheduled: ScheduledStep, advice: Advice) -> ReleaseMove | None:
     """Return the change of release that a step makes. An update within a release is none."""
     field = scheduled.step.field
     if scheduled.program:
-        old, new = scheduled.program.old.full_name, scheduled.program.new.full_name
-        # The row has one name for all the ways to write a release: `Tomcat 8.5.100` is Apache Tomcat 8.5.
-        rows = [row for row in advice.before.stack if row.program and row.program.full_name == old]
-        product, target = (rows[0].product if rows else old), new
+        product, target = scheduled.program.old.full_name, scheduled.program.new.full_name
     elif field in _RELEASE_FIELDS:
         steps_before = takewhile(lambda step: step is not scheduled, advice.steps)
         earlier = [step for step in steps_before if step.step.field == field and not step.program]
@@ -266,14 +285,6 @@ def _find_move(scheduled: ScheduledStep, advice: Advice) -> ReleaseMove | None:
     else:
         return None
     return ReleaseMove(printable(product), printable(target)) if product != target else None
-
-
-def _join_moves(moves: Iterable[ReleaseMove]) -> tuple[ReleaseMove, ...]:
-    """Join consecutive moves: A to B and B to C become A to C."""
-    product_by_target: dict[str, list[str]] = {}
-    for move in moves:
-        product_by_target.setdefault(move.target, []).extend(product_by_target.pop(move.product, [move.product]))
-    return tuple(ReleaseMove(product, target) for target, products in product_by_target.items() for product in dict.fromkeys(products))
 
 
 def _count_hours(scheduled: ScheduledStep, advice: Advice) -> int:
@@ -293,7 +304,7 @@ def _join_urgent(tasks: Sequence[Task]) -> tuple[Task, ...]:
         hours=sum(task.hours for task in urgent),
         checks=tuple(dict.fromkeys(check for task in urgent for check in task.checks)),
         waits_for=next((task.waits_for for task in reversed(urgent) if task.waits_for), None),
-        moves=_join_moves(move for task in urgent for move in task.moves),
+        moves=tuple(move for task in urgent for move in task.moves),
     )
     return (joined_task, *(task for task in tasks if not isinstance(task.due, Now)))
 

@@ -11,15 +11,16 @@ Systems ("deployments") with the same facts share one configuration, which is pl
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from enum import StrEnum
 from itertools import groupby
 
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.fleet.answered import NameCounts
-from supportable.fleet.planning.configuration_plans import Outcome, PlannedChanges
+from supportable.fleet.planning.configuration_plans import ConfigurationPlan, Outcome, PlannedChanges
 from supportable.fleet.planning.impact import Change
 from supportable.fleet.planning.ranking import ChangeReport
-from supportable.fleet.planning.results import FleetPlan, Obstacle
-from supportable.fleet.planning.schedule import Job
+from supportable.fleet.planning.results import FleetPlan, count_outcomes
+from supportable.fleet.planning.schedule import Configuration, Job, count_systems_by_text
 from supportable.fleet.planning.tasks import Task, last_day
 from supportable.fleet.reports import headline
 from supportable.formatting.levels import target_words
@@ -34,7 +35,7 @@ from supportable.verdict.deciding import FactRef
 
 _OUTCOME_SENTENCES = {
     Outcome.NOTHING_TO_DO: "No change is needed for {}.",
-    Outcome.ENDS_EARLY: "For {}, support ends before the target, and the plan has no change for that: see below.",
+    Outcome.ENDS_EARLY: "For {}, support still ends before the target: see below.",
     Outcome.NO_WAY: "No plan can fix {}: see the blockers below.",
     Outcome.NOT_KNOWN: "For {}, the plan depends on a question below.",
     Outcome.NOT_PROVEN: "For {}, a cheaper plan may exist.",
@@ -48,6 +49,18 @@ CAUTION = (
 )
 EVERY_SYSTEM = "Every system: `-o FILE.xlsx`."
 _WHY_MAX = 3
+
+
+class Section(StrEnum):
+    """The heading of a list that follows the tasks."""
+
+    CHECKS = "Before these changes"
+    WAITING = "Change needed now, but more information is needed to plan it"
+    BLOCKERS = "Blockers that no plan can fix"
+    EARLY_ENDS = "Support still ends early"
+    OFFERS = "Extended support"
+    QUESTIONS = "More information needed"
+    OTHER_QUESTIONS = "Other open questions"
 
 
 def describe_row_changes(solution: PlannedChanges, item_names: Mapping[str, Sequence[str]]) -> list[str]:
@@ -134,7 +147,7 @@ def _write_work_headline(result: FleetPlan) -> str:
     scheduled_now = sum(job.deployments for job in result.jobs if isinstance(job.due, Now))
     later = sum(each.deployments for each in result.configurations if each.plan.tasks) - scheduled_now
     # A system whose plan waits for an answer has no job, but it has a problem today.
-    now = scheduled_now + sum(problem.deployments for problem in result.open_points.waiting)
+    now = scheduled_now + result.open_points.waiting
     if not result.jobs and not now:
         if outcomes[Outcome.NO_WAY]:
             return f"No available change can fix {number(outcomes[Outcome.NO_WAY])} of {all_systems}."
@@ -156,10 +169,13 @@ def _count_uncovered(systems: int, outcomes: Mapping[Outcome, int]) -> int:
     return systems - sum(count for outcome, count in outcomes.items() if outcome is not Outcome.NOT_COVERED)
 
 
-def describe_other_systems(systems: int, outcomes: Mapping[Outcome, int]) -> Iterator[str]:
-    """Yield sentences about those of the `systems` that the headline does not count, given their number by outcome."""
+def describe_other_systems(systems: int, configurations: Sequence[Configuration]) -> Iterator[str]:
+    """Yield sentences about those of the `systems` that the headline does not count."""
+    outcomes = count_outcomes(configurations)
+    # The list of early ends also has the systems whose support ends early in spite of their tasks.
+    counts = {**outcomes, Outcome.ENDS_EARLY: sum(each.deployments for each in configurations if each.plan.early_ends)}
     for outcome, template in _OUTCOME_SENTENCES.items():
-        if count := outcomes.get(outcome):
+        if count := counts.get(outcome):
             yield template.format(many(count))
     if uncovered := _count_uncovered(systems, outcomes):
         yield f"The selected policies do not cover {many(uncovered)}."
@@ -170,7 +186,7 @@ def describe_omissions(result: FleetPlan) -> Iterator[str]:
     yield from result.report.omissions
     if result.answers is None and result.report.deployments:
         yield "Today's statuses were not counted. The plans take extended support into account."
-    yield from describe_other_systems(result.report.deployments, result.outcomes)
+    yield from describe_other_systems(result.report.deployments, result.configurations)
 
 
 def describe_missing_data(result: FleetPlan) -> Iterator[str]:
@@ -221,19 +237,28 @@ def describe_systems(job: Job) -> str:
     return joined([*job.keys, *more]) + (f" ({owners})" if owners else "")
 
 
-def list_later_sections(result: FleetPlan) -> list[tuple[str, NameCounts]]:
-    """Return the sections that follow the tasks: a heading, and texts with cluster counts."""
-    points = result.open_points
-    sections = (
-        ("Before these changes", points.checks),
-        ("Change needed now, but more information is needed to plan it", _describe_obstacles(points.waiting)),
-        ("Blockers that no plan can fix", _describe_obstacles(points.blockers)),
-        ("Support still ends early", points.early_ends),
-        ("Extended support", points.offers),
-        ("More information needed", points.questions),
-    )
-    return [section for section in sections if section[1]]
+def list_entries(plan: ConfigurationPlan) -> dict[Section, Sequence[str]]:
+    """Return what a plan adds to each list that follows the tasks."""
+    has_no_way, waits = plan.outcome is Outcome.NO_WAY, plan.outcome is Outcome.NOT_KNOWN
+    blocker = " ".join(plan.obstacles) or "Rules that cannot be met together."
+    return {
+        Section.CHECKS: plan.checks,
+        Section.WAITING: [" ".join(dict.fromkeys(plan.waiting_problems))] if plan.waiting_problems else (),
+        Section.BLOCKERS: [blocker] if has_no_way else (),
+        Section.EARLY_ENDS: plan.early_ends,
+        Section.OFFERS: plan.offers,
+        Section.QUESTIONS if waits else Section.OTHER_QUESTIONS: plan.questions,
+    }
 
 
-def _describe_obstacles(obstacles: Sequence[Obstacle]) -> NameCounts:
-    return tuple((f"{each.text} For example: {printable(each.example_key)}.".strip(), each.deployments) for each in obstacles)
+def list_later_sections(result: FleetPlan) -> Iterator[tuple[Section, NameCounts]]:
+    """Yield the lists that follow the tasks: a heading, and texts with their numbers of systems."""
+    entries = [(list_entries(configuration.plan), configuration) for configuration in result.configurations]
+    for section in Section:
+        listed = [(texts.get(section, ()), configuration) for texts, configuration in entries]
+        counts = count_systems_by_text((texts, configuration.deployments) for texts, configuration in listed)
+        if section in (Section.WAITING, Section.BLOCKERS):  # No task names these systems.
+            examples = {text: configuration.keys[0] for texts, configuration in reversed(listed) for text in texts}
+            counts = tuple((f"{text} For example: {printable(examples[text])}.", count) for text, count in counts)
+        if counts:
+            yield section, counts

@@ -17,7 +17,6 @@ from supportable.facts.field_names import HYPERVISOR_VERSION, NODE_FIELD_OF, OS_
 from supportable.fleet.planning.configuration_plans import ConfigurationPlan, Outcome, plan_configuration
 from supportable.fleet.planning.configurations import FactCodes
 from supportable.fleet.planning.make import CONFIGURATIONS_MAX
-from supportable.fleet.planning.results import count_outcomes
 from supportable.fleet.planning.schedule import Configuration, Job, list_work
 from supportable.fleet.planning.tasks import last_day
 from supportable.fleet.reports import plan_words
@@ -40,18 +39,9 @@ from supportable.serve.work.fleet_tasks import report_progress
 _REQUEST = Request(reasons=False)
 _NAMES_SHOWN = 5
 _VERSIONS = (OS_RELEASE, OS_MINOR_RELEASE, HYPERVISOR_VERSION, *NODE_FIELD_OF.values())
-_LISTS = {
-    "checks": "Before these changes",
-    "waiting": "Change needed now, but more information is needed to plan it",
-    "walls": "Blockers that no plan can fix",
-    "short": "Support still ends early",
-    "offers": "Extended support",
-    "asks": "More information needed",
-}
-"""The lists below the schedule: the kind of their lines, and their titles."""
 
 PageLine = tuple[str, ...]
-"""The key of a line: `("due", day)`, `("job", the hosts' release or else the day, *titles of steps)`, or a kind in `_LISTS` and a text."""
+"""The key of a line: `("due", day)`, `("job", the hosts' release or else the day, *titles of steps)`, or a list's heading and a text."""
 
 
 class SelectedSystem(NamedTuple):
@@ -167,23 +157,13 @@ def _lines_of(plan: ConfigurationPlan, due: Mapping[PageLine, str]) -> Iterator[
         job = _make_job_line(task.hosts.release if task.hosts else last_day(task.due), task.titles)
         yield job
         yield "due", due[job]
-    if plan.outcome is Outcome.NO_WAY:
-        yield "walls", " ".join(plan.obstacles) or "Rules that cannot be met together."
-    texts_by_section = {
-        "checks": plan.checks,
-        "waiting": plan.waiting_problems,
-        "short": plan.early_ends,
-        "offers": plan.offers,
-        "asks": plan.questions,
-    }
-    for section, texts in texts_by_section.items():
+    for section, texts in plan_words.list_entries(plan).items():
         yield from ((section, text) for text in texts)
 
 
 def _summarise(configurations: Sequence[Configuration], jobs: Sequence[Job], until: str, standing: Standing) -> dict[str, Any]:
     """Return the top of the page. `standing` has how many of the systems are in each group, such as Act now."""
-    outcomes = count_outcomes(configurations)
-    others = plan_words.describe_other_systems(outcomes.total(), outcomes)
+    others = plan_words.describe_other_systems(sum(each.deployments for each in configurations), configurations)
     return {
         "headline": standing.headline,
         "beside": [describe_urgency(standing.counts), *plan_words.describe_task_count(jobs), *others],
@@ -212,10 +192,10 @@ def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[PageLine, 
         due = last_day(jobs[0].due) or ""
         work = [describe_line(_line_of(job), steps=job.steps, why=plan_words.describe_reasons(job), **_describe_work(job)) for job in jobs]
         days.append(describe_line(("due", due), by=due, title=title, jobs=work))
-    lists: dict[str, list[dict[str, Any]]] = {title: [] for title in _LISTS.values()}
+    lists: dict[str, list[dict[str, Any]]] = {section: [] for section in plan_words.Section}
     largest_first = sorted(members_by_line, key=lambda line: -len(members_by_line[line]))
     for line in largest_first:
         kind, text, *_ = line
-        if kind in _LISTS:
-            lists[_LISTS[kind]].append(describe_line(line, text=text))
+        if kind in lists:
+            lists[kind].append(describe_line(line, text=text))
     return {"days": days, "lists": lists}
