@@ -26,6 +26,8 @@ SYSTEMS = {
     "two databases": ({"cluster": "Pacemaker", "storage": "iSCSI", "databases": ["PostgreSQL 12", "MariaDB 10.11"], "os": "RHEL 7.9"}, ()),
     "dag": ({"application": "Exchange Server SE", "type": "DAG", "os": "Windows Server 2019"}, "os=Windows Server 2025"),
     "dag 2016": ({"application": "Exchange 2016 CU23", "type": "DAG", "os": "Windows Server 2016"}, ()),
+    "exchange server": ({"application": "Exchange 2016 CU23", "cluster": "none", "os": "Windows Server 2016", "nodes": 1}, ()),
+    "rac": ({"application": "Oracle Database 12.2 Enterprise", "type": "Oracle RAC", "os": "Oracle Linux 7.9"}, ()),
     "group": ({"application": "SQL Server 2016 SP3 Enterprise", "type": "AG", "os": "Windows Server 2016"}, ()),
     "hana move": ({**HANA, "application": "SAP HANA 2.0 SPS05", "os": "RHEL 7.9"}, ()),
     "hana update": ({**HANA, "application": "SAP HANA 2.0 SPS08", "os": "RHEL for SAP Solutions 9.2"}, ()),
@@ -40,6 +42,7 @@ SYSTEMS = {
 }
 HANDOVER = ("no access", "unmount GFS2 on every old node", "cut off", "tunegfs2", "address", "Shut the old cluster down")
 EXCHANGE = ("certificate, and", "Receive connectors", "new DAG with", "incoming mail", "Move the mailboxes", "from its DAG", "Uninstall")
+MAILBOXES = ("arbitration mailboxes first", "every remaining mailbox", "move requests", "migration batches", "Uninstall")
 WORK = {
     "gfs2 7": HANDOVER,
     "gfs2 8": HANDOVER,
@@ -47,6 +50,8 @@ WORK = {
     "ocfs2": ("unmount OCFS2 on every old node", "o2cluster", "Switch the clients", "Shut the old cluster down"),
     "dag": EXCHANGE,
     "dag 2016": EXCHANGE,
+    "exchange server": MAILBOXES,
+    "rac": ("skips a release of Linux", "Install the new release"),
     "group": ("last log", "new availability group", "Redirect the clients", "Remove-Cluster"),
     "hana move": ("by system replication", "into maintenance", "Stop SAP HANA", "sr_takeover", "sr_register", "address", "Shut the old"),
     "hana update": ("Begin with the secondary", "Update the node", "fully synced", "pcs resource move", "sr_register", "Repeat"),
@@ -86,6 +91,7 @@ def test_the_work_is_complete_and_in_order(name):
         ("two databases", "The old system also runs MariaDB 10.11"),
         ("hana move", "two primaries"),
         ("dag", "holds no mailbox"),
+        ("rac", "shared disks, such as those of ASM"),
         ("server", "after the last copy"),
     ],
 )

@@ -1,7 +1,7 @@
 pack: microsoft-exchange-clusters
 issuer: microsoft
 subject: Microsoft Exchange Server on clusters, based on Microsoft documentation
-revision: "2027-01-05.2"
+revision: "2027-01-05.3"
 
 # Best first. The label is the issuer's own word for the grade; `why` says how the level was chosen.
 tiers:

@@ -1,7 +1,7 @@
 pack: oracle-database-clusters
 issuer: oracle
 subject: "Oracle Database and Real Application Clusters: systems, editions, clouds, network and storage"
-revision: "2027-01-05"
+revision: "2027-01-05.1"
 
 tiers:
   - id: supported

@@ -35,7 +35,7 @@ procedures:
     steps:
       - before: Check the number of your update, because only CU14 and CU15 can be upgraded in place.
       - do: If it is another, install new servers.
-      - data: Move the mailboxes to the new servers.
+      - data: Move the mailboxes to the new servers, any arbitration mailboxes first.
     beside: true
     source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
     address: https://learn.microsoft.com/exchange/plan-and-deploy/deploy-new-installations/upgrade-to-exchange-server-se
@@ -61,7 +61,7 @@ procedures:
     after: {workload.release: subscription-edition}
     steps:
       - do: Install the new release on new servers.
-      - data: Move the mailboxes.
+      - data: Move the mailboxes, any arbitration mailboxes first.
     beside: true
     source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01
     address: https://learn.microsoft.com/exchange/plan-and-deploy/deploy-new-installations/upgrade-to-exchange-server-se
@@ -73,7 +73,7 @@ procedures:
     steps:
       - before: First move the mailboxes to Exchange 2019 CU14 (not CU15) on Windows Server 2022, and remove Exchange 2013, which cannot coexist with SE.
       - do: If you stay on that Windows release, upgrade in place, and skip the rest. Otherwise install new servers.
-      - data: Move the mailboxes to the new servers.
+      - data: Move the mailboxes to the new servers, any arbitration mailboxes first.
     beside: true
     work: migration
     times: 2
@@ -88,7 +88,7 @@ procedures:
       - before: "First move the mailboxes to interim servers with Exchange 2016 CU23: the new release cannot be installed alongside Exchange 2010."
       - before: Remove each old release before you install the next.
       - do: Install the new release on new servers.
-      - data: Move the mailboxes again.
+      - data: Move the mailboxes again, any arbitration mailboxes first.
     beside: true
     work: migration
     times: 2
@@ -103,7 +103,7 @@ procedures:
       - before: "First move the mailboxes to interim servers with Exchange 2013, then 2019 CU14: the new release cannot be installed alongside Exchange 2007."
       - before: Remove each old release before you install the next.
       - do: Install the new release on new servers.
-      - data: Move the mailboxes again.
+      - data: Move the mailboxes again, any arbitration mailboxes first.
     beside: true
     work: migration
     times: 3
@@ -118,7 +118,7 @@ procedures:
       - before: "First move the mailboxes to interim servers with Exchange 2010, then 2016 CU23: the new release cannot be installed alongside Exchange 2003."
       - before: Remove each old release before you install the next.
       - do: Install the new release on new servers.
-      - data: Move the mailboxes again.
+      - data: Move the mailboxes again, any arbitration mailboxes first.
     beside: true
     work: migration
     times: 3
@@ -133,7 +133,7 @@ procedures:
       - before: "First move the mailboxes to interim servers with Exchange 2016: the new release cannot be installed alongside Exchange 2010."
       - before: Remove each old release before you install the next.
       - do: Install the new release on new servers.
-      - data: Move the mailboxes again.
+      - data: Move the mailboxes again, any arbitration mailboxes first.
     beside: true
     work: migration
     times: 2
@@ -148,7 +148,7 @@ procedures:
       - before: "First move the mailboxes to interim servers with Exchange 2013: the new release cannot be installed alongside Exchange 2007."
       - before: Remove each old release before you install the next.
       - do: Install the new release on new servers.
-      - data: Move the mailboxes again.
+      - data: Move the mailboxes again, any arbitration mailboxes first.
     beside: true
     work: migration
     times: 2
@@ -163,7 +163,7 @@ procedures:
       - before: "First move the mailboxes to interim servers with Exchange 2010, then 2016: the new release cannot be installed alongside Exchange 2003."
       - before: Remove each old release before you install the next.
       - do: Install the new release on new servers.
-      - data: Move the mailboxes again.
+      - data: Move the mailboxes again, any arbitration mailboxes first.
     beside: true
     work: migration
     times: 3
@@ -178,7 +178,7 @@ procedures:
       - before: "First move the mailboxes to interim servers with Exchange 2010: the new release cannot be installed alongside Exchange 2003."
       - before: Remove each old release before you install the next.
       - do: Install the new release on new servers.
-      - data: Move the mailboxes again.
+      - data: Move the mailboxes again, any arbitration mailboxes first.
     beside: true
     work: migration
     times: 2
@@ -211,7 +211,7 @@ procedures:
     before: {workload.release: {at_least: "2007"}}
     steps:
       - do: Install the new release on new servers.
-      - data: Move the mailboxes.
+      - data: Move the mailboxes, any arbitration mailboxes first.
     beside: true
     source: Microsoft, Upgrade to Exchange Server SE, 2025-07-01, on legacy upgrades
     address: https://learn.microsoft.com/exchange/plan-and-deploy/deploy-new-installations/upgrade-to-exchange-server-se
@@ -233,7 +233,7 @@ procedures:
       - do: Add database copies, run `Test-ReplicationHealth`, and test a switchover.
         when: {cluster.service: {present: true}}
       - then: Test client access and mail flow on the new servers. Then point the clients' names and the incoming mail to them.
-      - data: Move the mailboxes to the new servers.
+      - data: Move the mailboxes to the new servers, any arbitration mailboxes first.
     beside: true
     not_in_place: true
     source: >-
@@ -250,7 +250,7 @@ procedures:
       - do: At once, give each new server its certificate, and its internal and external URLs, including that of Autodiscover.
       - do: Re-create your Receive connectors there, and add the new servers to the Send connectors.
       - do: Test client access and mail flow on the new servers. Then point the clients' names and the incoming mail to them.
-      - data: Move the mailboxes.
+      - data: Move the mailboxes, any arbitration mailboxes first.
     beside: true
     not_in_place: true
     source: Microsoft, Exchange team blog, Mission Impossible, 2007-10-04; Configure mail flow and client access, 2021-07-14, written for 2016 and 2019
@@ -350,20 +350,23 @@ procedure_notes:
     source: Microsoft, Configure mail flow and client access on Exchange servers, 2021-07-14, steps 1 to 6
     address: https://learn.microsoft.com/exchange/plan-and-deploy/post-installation-tasks/configure-mail-flow-and-client-access
 
+  # Its article is also the source for the procedures' order of mailboxes.
   - field: [nodes.os.release, workload.release, cluster.service]
     before: {any: [{workload.product: exchange-server}, {workload.release: {at_most: subscription-edition}}]}
     beside: true
     steps:
       - data_loss: Remove an old database or server only when it holds no mailbox of any kind, and no queued mail.
-      - data: Move every remaining mailbox, including any archive, arbitration and other system mailboxes, and the public folders.
+      - data: "Move every remaining mailbox in this order: arbitration, users and archives, other system mailboxes, public folders."
       - clients: Point applications and devices that name an old server to the new ones. Check in the old servers' logs that no client or mail still arrives.
+      - retire: When all moves are complete, remove the move requests and any migration batches. A request that is left blocks the uninstall.
+        when: {workload.release: {at_least: "2010"}}
       - retire: Take the old servers out of the Send connectors, and remove their empty databases with all copies.
       - retire: Remove each old server from its DAG, and then the DAG.
         when: {workload.release: {at_least: "2010"}, cluster.service: {present: true}}
         if_unknown: With a DAG
       - retire: Uninstall Exchange from each old server. Switching it off leaves it in Active Directory.
     source: >-
-      Microsoft, Exchange team blog, Decommissioning Exchange Server 2016, August 2024, read in part and in summaries by others; Manage
+      Microsoft, Exchange team blog, Decommissioning Exchange Server 2016, August 2024, read in Microsoft Japan's translation; Manage
       database availability group membership, and Remove a database availability group, 2021-07-14
     address: https://techcommunity.microsoft.com/blog/exchange/decommissioning-exchange-server-2016/4214475
 

@@ -245,6 +245,32 @@ procedure_notes:
     source: Oracle RAC 19c Installation Guide, Oracle RAC Upgrade Checklist; undated
     address: https://docs.oracle.com/en/database/oracle/oracle-database/19/rilin/oracle-rac-upgrade-checklist.html
 
+  # The other procedures for Linux also offer to reinstall a node.
+  - field: nodes.os.release
+    before: {cluster.service: oracle-clusterware, nodes.os.release: {family: [oracle-linux, rhel, sles]}}
+    steps:
+      - warning: When you reinstall a node, the installer can erase the cluster's shared disks, such as those of ASM. Detach them from that node first.
+    source: >-
+      Red Hat Enterprise Linux 10, Kickstart command clearpart, on an installer that reaches attached storage; undated; detaching the disks
+      is our own advice
+    address: https://docs.redhat.com/en/documentation/red_hat_enterprise_linux/10/install-clearpart
+
+  - field: nodes.os.release
+    before: {cluster.service: oracle-clusterware, nodes.os.release: oracle-linux-7}
+    after: {nodes.os.release: {at_least: oracle-linux-9}}
+    steps:
+      - before: This skips a release of Linux. Confirm with Oracle that the cluster may run both releases meanwhile.
+    source: our own advice; no document of Oracle's on skipping a release was found
+    no_vendor_document: true
+
+  - field: nodes.os.release
+    before: {cluster.service: oracle-clusterware, nodes.os.release: oracle-linux-8}
+    after: {nodes.os.release: oracle-linux-10}
+    steps:
+      - before: This skips a release of Linux. Confirm with Oracle that the cluster may run both releases meanwhile.
+    source: our own advice; no document of Oracle's on skipping a release was found
+    no_vendor_document: true
+
   - field: nodes.os.release
     before: {cluster.service: oracle-clusterware, nodes.os.release: {family: oracle-linux}}
     after: {nodes.os.release: oracle-linux-8}
