@@ -1,6 +1,7 @@
 """Infers the cluster software of a deployment file that names none: `os: RHEL 9.4` with `nodes: 2` runs Pacemaker.
 
 The file must count several nodes or have a fact about a cluster. A list of nodes alone is not enough.
+With `nodes: 1` and no such fact, it has no cluster software. A list with one name may be only a part of a cluster.
 
 The rules for this are those for typed questions, and come from the packs (the data of each vendor). So the file's products are put
 into a short sentence, and that is read. Only the `_INFERABLE_FIELDS` are inferred, and the answer says so.
@@ -11,9 +12,10 @@ from typing import TYPE_CHECKING
 
 from supportable.evidence.readers.written.deployment_facts import FileEntry
 from supportable.facts.assembly import assemble
-from supportable.facts.deployment import Deployment
+from supportable.facts.deployment import Deployment, derive
 from supportable.facts.fact import ABSENT, INFERRED, Absence, Observation, ParsedPhrase, Source, Value
 from supportable.facts.field_names import CLUSTER_SOFTWARE, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT
+from supportable.facts.single_server import implies_cluster
 from supportable.names.descriptions import describe_values
 
 if TYPE_CHECKING:
@@ -30,11 +32,22 @@ def infer(entries: Sequence[FileEntry], *, counts_nodes: bool) -> Iterator[Obser
     deployment = assemble("", entries)
     # "Two nodes" are a cluster, as in a sentence. A list of machines does not say that they belong together.
     is_clustered = (counts_nodes and len(deployment.nodes) > 1) or _describes_a_cluster(entries)
-    if not is_clustered:
+    if is_clustered:
+        inferences = _infer_for_cluster(deployment)
+    elif counts_nodes and _is_one_server(deployment):
+        inferences = [("one node", {CLUSTER_SOFTWARE: ABSENT})]
+    else:
         return
-    for reason, facts in _infer_for_cluster(deployment):
+    for reason, facts in inferences:
         yield from (Observation(field, value, INFERRED) for field, value in facts.items())
         yield explain_inference(reason, facts, INFERRED)
+
+
+def _is_one_server(deployment: Deployment) -> bool:
+    """Whether it has one node, and nothing else speaks of cluster software. Azure Local is a cluster even then."""
+    has_software = CLUSTER_SOFTWARE in derive(deployment, for_answer=True).facts
+    has_unread_part = any(implies_cluster(phrase.field) for phrase in deployment.parsed_phrases if phrase.is_unread)
+    return len(deployment.nodes) == 1 and not has_software and not has_unread_part
 
 
 def infer_software(cluster: Deployment) -> Value | Absence | None:

@@ -74,10 +74,12 @@ phrases:
     cue: most-nodes
     sets: {}
   - say:
-      - "(cluster|ha|high-availability|highly available|fail-over|hochverfügbar|hochverfügbarkeit|knoten|node|replica|members! {!of}|witness|quorum)"
+      - "(cluster|ha|high-availability|highly available|fail-over|hochverfügbar|hochverfügbarkeit|knoten|replica|members! {!of}|witness|quorum)"
       - "(share|shared) (disk|lun)"
       - "(rolling (upgrade|update)|(how many|max|maximum) ... <machine>)"
     cue: cluster
+  # As with `nodes: 1` in a file, a single node is a single server, unless other words show a cluster.
+  - {say: [node], unless: ["(single|{!one!} 1) node"], cue: cluster}
 
   - {say: ["{!one!} {number} [x] <counted> <machine> {!{year}}"], sets: {nodes: $1}}
   - {say: ["{!one!} {number} [x] <counted> <vm>"], sets: {nodes: $1, nodes.virtual: true}, weak: true}
