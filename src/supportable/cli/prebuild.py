@@ -18,7 +18,7 @@ from supportable.policy.cache import Cache
 from supportable.policy.folders.pack_files import pack_folders, revision_of
 from supportable.policy.vocabularies import load_shipped_words
 from supportable.program_dates.generated import has_generated_name
-from supportable.program_dates.loading import load_generated_programs, load_packagers, load_shipped_programs
+from supportable.program_dates.loading import load_generated_programs, load_packagers, load_requirements, load_shipped_programs
 from supportable.search.index import Index
 
 
@@ -39,6 +39,7 @@ def prebuild() -> None:
     load_shipped_programs()
     load_generated_programs()
     load_packagers()
+    load_requirements()
     has_generated_name("")
     Index(folders, cache).numbers_in(["any"])
 

@@ -6,6 +6,7 @@
 | `find` | the releases in a text, from `lists` and the matchers in `matching/` |
 | `presence`, `moves`, `sentences` | what the words around a name say, with the `wordings` of `presence.yaml` |
 | `ends`, `vendor_ends`, `standings` | when a release of the table of programs ends on a machine, and for its vendor |
+| `requirements` | which runtime a release needs, and what a step to it warns of |
 | `applications`, `main_application`, `side_applications` | which application is a system's main one |
 | `installed`, `installer_names`, `sql_server_names` | which release an entry of a list of installed software is, and whose package |
 | `cut_names` | whether a name that a table has cut short may have end dates |

@@ -36,6 +36,12 @@ def load_packagers() -> dict[str, list[str]]:
     return cached("packagers", ("program_dates",), None, _read_packagers)
 
 
+@cache
+def load_requirements() -> dict[str, dict[str, Any]]:
+    """Return the sections of `requirements.yaml`. Its numbers are text."""
+    return cached("requirements", ("program_dates",), None, _read_requirements)
+
+
 def find_vendor_name(vendor_id: str) -> str | None:
     """Return the name of a vendor, or of a distribution's maintainer."""
     return _map_vendor_names(is_generated=False).get(vendor_id) or _map_vendor_names(is_generated=True).get(vendor_id)
@@ -68,6 +74,12 @@ def _read_packagers() -> dict[str, list[str]]:
     import yaml
 
     return dict(yaml.safe_load((DATA / "packagers.yaml").read_bytes()))
+
+
+def _read_requirements() -> dict[str, dict[str, Any]]:
+    import yaml
+
+    return dict(yaml.load((DATA / "requirements.yaml").read_bytes(), yaml.BaseLoader))  # noqa: S506 - it makes only text, lists and mappings
 
 
 def _read_product(product: str, entry: dict[str, Any]) -> ProgramProduct:

@@ -33,6 +33,7 @@ from supportable.answer.steps.evaluate import Evaluated
 from supportable.answer.steps.open_points import list_assumptions, list_questions, list_unchecked_products
 from supportable.answer.steps.qualifiers import choose_expiry, find_caveats, find_forbidden_elsewhere, find_lone_machine
 from supportable.answer.steps.typed_words import list_unread_texts, list_vague_programs, review_typed_words
+from supportable.facts.fact import UnclearInput
 from supportable.facts.field_names import OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence
 
@@ -125,6 +126,7 @@ def decide(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool = True) -
     mentions = (*_list_doubtful_programs(assessment), *_judge_mentions(assessment, as_of=as_of), *_judge_possible(assessment, as_of))
     doubted_releases = _list_doubted_releases(assessment)
     release_doubts = [release.doubt for release in doubted_releases] + [mention.doubt for mention in mentions]
+    release_doubts += _doubt_runtimes(assessment)
     if release_doubts and status is Status.SUPPORTED:
         status = Status.OPEN
     problems = _list_problems(assessment, as_of=as_of)
@@ -206,6 +208,16 @@ def _list_doubtful_programs(assessment: RuleEvaluation) -> tuple[DoubtfulProgram
     from supportable.answer.programs.dated import list_doubtful_programs
 
     return tuple(list_doubtful_programs(assessment.sorted_programs.doubtful, assessment.stated))
+
+
+def _doubt_runtimes(assessment: RuleEvaluation) -> tuple[UnclearInput, ...]:
+    servers = (*assessment.sorted_programs.dated, *assessment.sorted_programs.doubtful)
+    if not servers:
+        return ()
+    # Imported lazily for fast startup: most systems have only products with rules.
+    from supportable.answer.programs.runtimes import doubt_runtimes
+
+    return tuple(doubt_runtimes(servers, assessment.normalised.programs, assessment.stated))
 
 
 def _judge_mentions(assessment: RuleEvaluation, *, as_of: str) -> tuple[DoubtfulProgram, ...]:

@@ -1,0 +1,43 @@
+"""Says which runtime a release needs, and what to warn of on the way to it. `program_dates/data/requirements.yaml` has the facts.
+
+>>> from supportable.products.catalogue import find_release
+>>> need = find_runtime_need(find_release("Tomcat 10.1.40"))
+>>> need.name, need.is_met_by(find_release("Temurin 1.8")), need.is_met_by(find_release("Temurin 17"))
+('Java 11', False, True)
+"""
+
+from typing import NamedTuple
+
+from supportable.products.catalogue import Release
+from supportable.program_dates.loading import load_requirements
+from supportable.program_dates.records import numbers_of
+
+
+class RuntimeNeed(NamedTuple):
+    """The lowest release of a runtime on which a server starts, and the address that says so."""
+
+    runtime: str
+    minimum: str
+    source: str
+
+    @property
+    def name(self) -> str:
+        """The runtime with that release."""
+        return f"{self.runtime} {self.minimum}"
+
+    def is_runtime(self, release: Release) -> bool:
+        """Return whether a release is of any build of the runtime."""
+        return release.product.id in load_requirements()["runtimes"][self.runtime]
+
+    def is_met_by(self, release: Release) -> bool:
+        """Return whether a release is of the runtime, and new enough."""
+        return self.is_runtime(release) and numbers_of(release.version) >= numbers_of(self.minimum)
+
+
+def find_runtime_need(server: Release) -> RuntimeNeed | None:
+    """Return what a release of the table of programs needs, if we know."""
+    entry = load_requirements()["needs"].get(server.product.id)
+    if entry is None:
+        return None
+    reached = [start for start in entry["at_least"] if numbers_of(start) <= numbers_of(server.version)]
+    return RuntimeNeed(entry["runtime"], entry["at_least"][max(reached, key=numbers_of)], entry["source"]) if reached else None

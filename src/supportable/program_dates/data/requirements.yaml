@@ -1,0 +1,69 @@
+# What a release needs, and what changes with it. This file is written by hand. Products have their ids in products.yaml or
+# generated-products.yaml. Each entry holds from its release on, until the next. A release before the first has no known need.
+
+# The products that provide each runtime, in the same numbers.
+runtimes:
+  Java:
+    - java
+    - openjdk
+    - oracle-jdk
+    - eclipse-temurin
+    - amazon-corretto
+    - azul-zulu
+    - microsoft-build-of-openjdk
+    - alibaba-dragonwell
+    - bellsoft-liberica
+    - graalvm-ce
+    - ibm-semeru
+    - openjdk-builds-from-oracle
+    - oracle-graalvm
+    - red-hat-build-of-openjdk
+    - sapmachine
+
+# Servers that bring no runtime of their own. `at_least` has the runtime's lowest release by the server's release.
+needs:
+  tomcat:
+    runtime: Java
+    at_least: {6: 5, 7: 6, 8: 7, 9: 8, 10.1: 11, 11: 17}
+    source: https://endoflife.date/tomcat  # `minJavaVersion`, commit d57e334d36b2
+  red-hat-jboss-eap:
+    runtime: Java
+    at_least: {7.1: 8, 8: 11, 8.1: 17}
+    # Red Hat's list of supported configurations was not read. These are the requirements of its quickstarts for each release:
+    # shared-doc/attributes.adoc, commits bc3a2afd3, c6eaf83e8 and 6e672f25a.
+    source: https://github.com/jboss-developer/jboss-eap-quickstarts
+  jenkins:
+    runtime: Java
+    at_least: {1.612: 7, 2.54: 8, 2.357: 11, 2.463: 17, 2.545: 21}  # The weekly releases; an LTS release has the numbers of one.
+    source: https://www.jenkins.io/doc/book/platform-information/support-policy-java/  # jenkins.io, commit 85725ee566fc
+  apache-kafka:
+    runtime: Java
+    at_least: {3: 8, 4: 17}  # For brokers. Clients need less.
+    source: https://kafka.apache.org/documentation.html#upgrade_4_0_0  # As the announcement of 4.0.0 sums it up, 2025-03-18
+  apache-activemq:
+    runtime: Java
+    at_least: {5.16: 8, 5.17: 11, 6: 17}
+    source: https://activemq.apache.org/components/classic/download/  # activemq-website, commit ccdcbf83fe63
+  solr:
+    runtime: Java
+    at_least: {7.3: 8, 9: 11, 10: 21}
+    source: https://solr.apache.org/guide/solr/latest/deployment-guide/system-requirements.html  # Commit 443ca71ac899, and the page of 7.3
+  keycloak:
+    runtime: Java
+    at_least: {22: 17}
+    source: https://www.keycloak.org/server/supported-configurations  # Commit 31fd74f3f3d1, and the release notes of 22.0.0
+  spring-boot:
+    runtime: Java
+    at_least: {1.5: 6, 2: 8, 3: 17}
+    source: https://endoflife.date/spring-boot  # `supportedJavaVersions`, commit d57e334d36b2
+
+# What a plan warns of, if a step leads from before a release to that release or a later one.
+warnings:
+  tomcat:
+    - release: 10
+      says: From Tomcat 10, applications must use `jakarta.*` in place of `javax.*`. Change their code, or convert them with Apache's migration tool.
+      source: https://tomcat.apache.org/download-10.cgi
+  red-hat-jboss-eap:
+    - release: 8
+      says: From JBoss EAP 8, applications must use `jakarta.*` in place of `javax.*`. Change their code first.
+      source: https://developers.redhat.com/articles/2022/06/24/road-jboss-eap-8
