@@ -13,7 +13,7 @@ from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.cross_check import make_cross_check
 from supportable.fleet.engines.snapshots import compile_moments
-from supportable.fleet.engines.tables import ClauseMasks, TableRunner
+from supportable.fleet.engines.tables import ClauseMasks
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.load import prepare
 
@@ -30,7 +30,7 @@ def batch_of(table: pa.Table) -> pa.RecordBatch:
 def differing(packs_of_one: list[Pack], batch: pa.RecordBatch) -> list[str]:
     """The masks that the two engines do not have in common."""
     made = compile_moments(join("issuer", [packs_of_one]))
-    tables, checked = TableRunner(made.tables).masks(batch), make_cross_check(made)(batch)
+    tables, checked = made.tables.masks(batch), make_cross_check(made)(batch)
     return [
         name
         for name in ClauseMasks._fields

@@ -25,7 +25,6 @@ from supportable.fleet.engines.snapshots import (
     masks_from,
     states_of,
 )
-from supportable.fleet.engines.tables import TableRunner
 from supportable.policy.engine.clauses import select
 from supportable.policy.engine.compile import compile_pack
 from supportable.verdict.judge import judge
@@ -52,7 +51,7 @@ def test_every_moment_is_judged_as_its_own_packs_judge_it(packs, days, fleet):
     packs = [pack._replace(id=f"p{at}") for at, pack in enumerate(packs)]
     moments = [[select(pack, (), day, "2026-01-01") for pack in packs] for day in days]
     made = compile_moments(join("issuer", moments))
-    masks = TableRunner(made.tables).masks(batch_of(fleet, made))
+    masks = made.tables.masks(batch_of(fleet, made))
     for number, chosen in enumerate(moments):
         side = side_of(made, number, masks)
         failed = list_clause_ids(made, made.moments[number], masks.failed).to_pylist()
@@ -77,7 +76,7 @@ def test_exactly_the_changes_are_attributed_to_a_clause(pack, days, fleet):
     lowered = [clause._replace(caps="worst") if clause.caps else clause for clause in moments[-1][0].clauses]
     moments.append([moments[-1][0]._replace(clauses=tuple(lowered))])
     made = compile_moments(join("issuer", moments))
-    masks = TableRunner(made.tables).masks(batch_of(fleet, made))
+    masks = made.tables.masks(batch_of(fleet, made))
     behind = ResponsibleClauses(made)
     sides = [side_of(made, number, masks) for number in range(len(moments))]
     for before, after in pairwise(sides):
@@ -124,7 +123,7 @@ def test_masks_come_back_from_their_columns(pack, fleet):
     import pyarrow as pa
 
     made = compile_moments(join("issuer", [[select(pack, (), "2021-01-01", "2026-01-01")]]))
-    masks = TableRunner(made.tables).masks(batch_of(fleet, made))
+    masks = made.tables.masks(batch_of(fleet, made))
     again = masks_from(pa.table(mask_columns(masks)), made.tables.words)
     assert all(np.array_equal(left, other) for left, other in zip(masks, again, strict=True))
     assert states_of(side_of(made, 0, again).levels).max(initial=0) <= SILENT

@@ -39,8 +39,8 @@ from supportable.facts.deployment import Deployment, Item, Listing, deployment_o
 from supportable.facts.fact import ABSENT, Absent, Known, Unknown
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
-from supportable.fleet.engines import lookup
-from supportable.fleet.engines.tables import TableRunner, compile_tables, find_highest_ranks
+from supportable.fleet.engines.arrow import check_columns
+from supportable.fleet.engines.tables import compile_tables, find_highest_ranks
 from supportable.fleet.rows.normal_form import KEY, absent_column, complete_column, deployment_of_row
 from supportable.policy.engine.clauses import Pack, select
 from supportable.policy.engine.compile import compile_pack, listings_of
@@ -124,9 +124,9 @@ def _unpack(tables, mask):
     return bits[:, np.argsort(tables.order).astype(np.intp)].astype(bool)
 
 
-def _judge(runner, batch):
+def _judge(tables, batch):
     """Each row's outcome codes, whether a requirement applies, and its best, worst and literally worst rank."""
-    tables, masks = runner.tables, runner.masks(batch)
+    masks = tables.masks(batch)
     outcomes = np.full((batch.num_rows, len(tables.clauses)), 2)
     for code, mask in ((0, masks.failed), (1, masks.unknown), (4, masks.harmless), (3, masks.absent)):
         outcomes[_unpack(tables, mask)] = code
@@ -137,9 +137,9 @@ def _judge(runner, batch):
 
 def _results(pack: Pack, batches):
     """Outcomes and ends of every row."""
-    runner = TableRunner(compile_tables(pack))
+    tables = compile_tables(pack)
     for batch in batches:
-        yield from _judge(runner, batch)
+        yield from _judge(tables, batch)
 
 
 def _expected(pack: Pack, fleet: list[Deployment]):
@@ -191,21 +191,8 @@ def test_how_a_fleet_is_cut_into_batches_changes_nothing(pack, fleet, rows):
     assert list(_results(pack, cut)) == list(_results(pack, [batch]))
 
 
-@for_samples(60, a_pack, fleets, in_turn([(4, 4), (64, 32), (1, 8)]))
-def test_tables_too_large_for_one_group_are_the_same_by_steps(pack, fleet, limits):
-    """With hardly any room for a table, parts and matrices go through inputs of their own, and say the same."""
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(lookup, "GROUP_MIN", limits[0])
-        patch.setattr(lookup, "GROUP_MAX", limits[0])
-        patch.setattr(lookup, "DERIVED_MAX", limits[1])
-        assert _differences(list(_results(pack, [_batch(fleet)])), _expected(pack, fleet)) == []
-
-
 @pytest.mark.parametrize("truth", list(Truth))
-def test_a_constant_part_can_be_a_separate_step(truth, monkeypatch):
-    """A constant beside parts that fill their tables counts in every row."""
-    for name in ("GROUP_MIN", "GROUP_MAX", "DERIVED_MAX"):
-        monkeypatch.setattr(lookup, name, 2)
+def test_a_constant_part_counts_in_every_row(truth):
     inner = All((Always(truth), Present("cluster.service"), Present("workload.release")))
     either = Any((inner, Not(Present("cluster.service"))))
     whole = every_construct()
@@ -235,14 +222,14 @@ def test_dictionaries_and_missing_columns_mean_the_same(pack, fleet):
 def test_masks_expand_to_the_clauses_they_stand_for(pack, fleet):
     """The ids of a mask are those of the clauses with that outcome, whatever order the bits have."""
     tables = compile_tables(pack)
-    masks = TableRunner(tables).masks(_batch(fleet))
+    masks = tables.masks(_batch(fleet))
 
     for mask, code in ((masks.failed, 0), (masks.unknown, 1), (masks.harmless, 4), (masks.absent, 3)):
         expected = [
             {clause.id for clause, outcome in zip(pack.clauses, outcomes, strict=True) if outcome == code}
             for outcomes, *_ in _expected(pack, fleet)
         ]
-        assert [{name for bit, name in enumerate(tables.clauses) if row[bit // 64] >> bit % 64 & 1} for row in mask.T.tolist()] == expected
+        assert [{one.id for bit, one in enumerate(tables.clauses) if row[bit // 64] >> bit % 64 & 1} for row in mask.T.tolist()] == expected
 
 
 def _pack(conditions, matrices=(), seed: int = 1) -> Pack:
@@ -321,7 +308,7 @@ def test_the_shipped_packs_over_random_deployments(sweep):
 
 @pytest.mark.system("builds a large pack")
 def test_a_large_pack_and_a_large_matrix_are_the_same():
-    """Three hundred clauses over several words, and a matrix of which the dense table would be too large."""
+    """Three hundred clauses over several words, and a matrix of eight columns."""
     random = Random(7)
     names = [name for name in FIELDS if FIELDS[name].listing is None and FIELDS[name].kind == "name"][:8]
     rows = tuple(
@@ -430,16 +417,10 @@ def test_no_kind_of_condition_is_without_a_case():
 )
 def test_a_column_of_the_wrong_kind_is_named(name, column):
     """One sentence names the column, what it holds and what it should hold."""
-    pack = _pack(
-        [
-            (Order("workload.service_pack", "at_least", 1), Is("cluster.geographically_dispersed", (True,))),
-            (Is("workload.release", ("2003",)), Every("nodes", Present("nodes.domain"))),
-        ]
-    )
     batch = pa.RecordBatch.from_arrays([pa.array(["a"]), column], names=[KEY, name])
 
-    with pytest.raises(EngineError, match=f"column `{name.replace('|', '.')}` holds"):
-        list(_results(pack, [batch]))
+    with pytest.raises(EngineError, match=f"column `{name.replace('|', '.')}` (holds|is not a list)"):
+        check_columns(batch.schema, "fleet.parquet")
 
 
 def test_compiled_tables_can_be_pickled():
@@ -450,7 +431,7 @@ def test_compiled_tables_can_be_pickled():
     tables = compile_tables(pack)
     kept = pickle.loads(pickle.dumps(tables))
 
-    assert _judge(TableRunner(kept), batch) == _judge(TableRunner(tables), batch)
+    assert _judge(kept, batch) == _judge(tables, batch)
 
 
 def test_the_odd_values_cover_the_generated_fields():

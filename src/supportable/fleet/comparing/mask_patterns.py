@@ -49,9 +49,7 @@ def _evaluate_batches(
 ) -> Iterator[tuple[Any, str, Any]]:
     """Yield each batch with each issuer and its masks. On the way, the `observers` get each batch once."""
     from supportable.fleet.engines.derived import with_derived
-    from supportable.fleet.engines.tables import TableRunner
 
-    runners = {issuer: TableRunner(tables.tables) for issuer, tables in issuer_tables.items()}
     rows_read = 0
     # When two inventories are compared, one may lack a topic column of the other.
     read_by_clauses = columns_read(tables.joined.pack for tables in issuer_tables.values())[0]
@@ -59,8 +57,8 @@ def _evaluate_batches(
         batch = with_derived(stated_batch, read_by_clauses)
         for observer in observers:
             observer.take(stated_batch if isinstance(observer, AnswerCollector) else batch)
-        for issuer, runner in runners.items():
-            yield batch, issuer, runner.masks(batch)
+        for issuer, moment_tables in issuer_tables.items():
+            yield batch, issuer, moment_tables.tables.masks(batch)
         rows_read += batch.num_rows
         on_progress(rows_read)
 

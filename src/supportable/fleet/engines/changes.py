@@ -22,9 +22,8 @@ import numpy as np
 from numpy.typing import NDArray
 
 from supportable.fleet.comparing.changes import classify_level_change
-from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.snapshots import PERHAPS_FULL, STATES, LevelRange, MomentTables, level_range_at, states_of
-from supportable.fleet.engines.tables import ClauseMasks
+from supportable.fleet.engines.tables import ClauseMasks, Words
 from supportable.fleet.results import LEVEL_CHANGE_KINDS, NOT_THERE
 
 MISSING_STATE = len(STATES)

@@ -22,7 +22,7 @@ from supportable.facts.conditions import Condition, Is, Present
 from supportable.facts.fact import ABSENT
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import fits
-from supportable.fleet.engines.codes import mask_true
+from supportable.fleet.engines.codes import read_flags
 from supportable.fleet.rows.normal_form import absent_column
 
 Flags = NDArray[np.bool_]
@@ -42,8 +42,7 @@ class FactColumns:
         return field in self.columns or absent_column(field) in self.columns
 
     def absent(self, field: str) -> Flags:
-        flags = mask_true(self.columns.get(absent_column(field)), absent_column(field))
-        return np.zeros(self.rows, np.bool_) if flags is None else flags.view(np.bool_) & ~self.known(field)
+        return read_flags(self.columns, absent_column(field), self.rows) & ~self.known(field)
 
     def known(self, field: str) -> Flags:
         return as_flags(self.columns[field].is_valid()) if field in self.columns else np.zeros(self.rows, np.bool_)

@@ -9,24 +9,23 @@ items differ only in fields that are compared with each other, equivalent rows m
 
 from collections import Counter
 from collections.abc import Iterable, Mapping
+from functools import partial
 from typing import Any, NamedTuple
 
 import numpy as np
-import pyarrow as pa
 from numpy.typing import NDArray
 
 from supportable.facts.deployment import Deployment, Listing
-from supportable.facts.fact import ABSENT, Source, Value
+from supportable.facts.fact import Source, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.item_names import placeholder_name
 from supportable.fleet.answered import KEYS_MAX
-from supportable.fleet.engines.codes import ValueNumberer, mask_true
+from supportable.fleet.engines.codes import Codes, Columns, columns_of, encode_field, number_for_same, stack_codes
+from supportable.fleet.engines.listings import unpack_items
 from supportable.fleet.engines.patterns import renumber_within_rows
-from supportable.fleet.engines.run_tables import unpack_items
 from supportable.fleet.planning.configurations import FactCodes
-from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, absent_column, deployment_with_doubts
+from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, deployment_with_doubts
 
-Codes = NDArray[np.uint32]
 NAMED_MAX = 50_000
 """The number of deployments that the HTML report names. Beyond it, a configuration keeps only examples."""
 
@@ -75,7 +74,7 @@ class ConfigurationCollector:
     def note(self, batch: Any) -> RowConfigurations:
         """Count each row of a batch in its configuration, adding the configurations that are new."""
         rows = batch.num_rows
-        columns = {name: batch.column(name) for name in batch.schema.names}
+        columns = columns_of(batch)
         deployment_codes = self._encode_fields(columns, self.whole, rows)
         ordered_listings = {name: self._order_listing(columns, name, rows) for name in self.items}
         numbers = np.empty(rows, np.int32)
@@ -127,47 +126,28 @@ class ConfigurationCollector:
             for item in with_value:
                 item[field] = first
 
-    def _encode_fields(self, columns: Mapping[str, Any], fields: tuple[str, ...], count: int) -> Codes:
+    def _encode_fields(self, columns: Columns, fields: tuple[str, ...], count: int) -> Codes:
         """Return a matrix of codes with `count` rows and a column for each field. 0 means unknown."""
-        field_codes = [self._encode_field(columns, field, count) for field in fields]
-        return np.ascontiguousarray(np.stack(field_codes, axis=1)) if field_codes else np.zeros((count, 0), np.uint32)
+        return stack_codes([encode_field(columns, field, count, partial(self.fact_codes.code, field)) for field in fields], count)
 
-    def _encode_field(self, columns: Mapping[str, Any], field: str, count: int) -> Codes:
-        codes = np.zeros(count, np.uint32)
-        array = columns.get(field)
-        if array is not None and not pa.types.is_null(array.type) and count:
-            encoded = array if pa.types.is_dictionary(array.type) else array.dictionary_encode()
-            values = encoded.dictionary.to_pylist()
-            value_codes = [0 if value is None else self.fact_codes.code(field, value) for value in values]
-            table = np.array(value_codes or [0], np.uint32)
-            codes = table[np.asarray(encoded.indices.fill_null(0))]
-            codes[np.asarray(encoded.indices.is_null())] = 0
-        flags = mask_true(columns.get(absent_column(field)), absent_column(field))
-        if flags is not None:
-            codes[(codes == 0) & flags.view(np.bool_)] = self.fact_codes.code(field, ABSENT)
-        return codes
-
-    def _order_listing(self, columns: Mapping[str, Any], listing: str, rows: int) -> _OrderedListing:
+    def _order_listing(self, columns: Columns, listing: str, rows: int) -> _OrderedListing:
         """Return the items of a listing for all rows, sorted within each row by their codes."""
         items = unpack_items(columns, rows, listing)
-        total = int(items.counts.sum())
-        codes = self._encode_fields(items.columns, self.items[listing], total)
+        codes = self._encode_fields(items.columns, self.items[listing], items.total)
         numbers = np.array([self._item_numbers.setdefault(code.tobytes(), len(self._item_numbers)) for code in codes], np.uint32)
         order = np.lexsort((numbers, np.repeat(np.arange(rows), items.counts))).astype(np.intp)
         signatures = [numbers[order]]
         for field in self.renamed[listing]:
-            array = items.columns.get(field, pa.nulls(total))
-            value_ids = ValueNumberer(field).numbers(array, items.columns.get(absent_column(field)))
+            value_ids = number_for_same(items.columns, field, items.total)
             signatures.append(renumber_within_rows(value_ids[order], items.counts))
-        stacked = np.ascontiguousarray(np.stack(signatures, axis=1).astype(np.uint32))
-        starts = np.concatenate(([0], np.cumsum(items.counts))).astype(np.int64)
+        stacked, starts = stack_codes(signatures, items.total), items.offsets
         sizes = zip(items.counts.tolist(), items.complete.tolist(), strict=True)
         parts = [
             f"|{count},{complete}|".encode() + stacked[starts[index] : starts[index + 1]].tobytes()
             for index, (count, complete) in enumerate(sizes)
         ]
         name_column = items.columns.get("name")
-        names = name_column.to_pylist() if name_column is not None else [None] * total
+        names = name_column.to_pylist() if name_column is not None else [None] * items.total
         return _OrderedListing(parts=parts, starts=starts, order=order, names=names)
 
 

@@ -11,7 +11,7 @@ import pyarrow.compute as pc
 
 from supportable.facts.contracts import CONTRACTS, UNTIL
 from supportable.facts.dates import NO_DATE
-from supportable.fleet.engines.run_tables import unpack_items
+from supportable.fleet.engines.listings import unpack_items
 
 
 def drop_expired_contracts(batch: Any, as_of: str) -> Any:

@@ -1,4 +1,4 @@
-"""The engine of `--engine duckdb`, which cross-checks the lookup tables of `tables.py` and shares none of their logic.
+"""The engine of `--engine duckdb`, which cross-checks `tables.py` and shares none of its logic.
 
 DuckDB finds the rows of a batch that differ in what the rules read. The evaluator of `check` then judges each, one at a time.
 """
@@ -13,9 +13,8 @@ from numpy.typing import NDArray
 from supportable.errors import Place
 from supportable.facts.fields import LISTINGS
 from supportable.fleet.engines.arrow import check_columns, schema_of
-from supportable.fleet.engines.run_tables import Words
 from supportable.fleet.engines.snapshots import MomentTables
-from supportable.fleet.engines.tables import ClauseMasks
+from supportable.fleet.engines.tables import ClauseMasks, Words
 from supportable.fleet.inventory.formats.workspace import Workspace, explain_errors, identifier
 from supportable.fleet.rows.normal_form import KEY, deployment_of_row
 from supportable.policy.engine import compile as evaluator
@@ -27,7 +26,7 @@ _PLACE = "the inventory"
 def make_cross_check(moment_tables: MomentTables) -> Callable[[Any], ClauseMasks]:
     """Return the engine for a pack. Of its tables, only the order of the clauses' bits is used."""
     tables = moment_tables.tables
-    clauses = tuple(tables.pack.clauses[index] for index in tables.order)
+    clauses = tables.clauses
     judge = evaluator.compile_pack(tables.pack._replace(clauses=clauses)).run
     # An unknown outcome does not say whether the clause applies. A clause that requires nothing holds exactly then.
     statements = tuple(clause._replace(kind="statement", requires=None, caps=None) for clause in clauses)

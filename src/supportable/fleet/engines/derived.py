@@ -24,7 +24,7 @@ from supportable.facts.field_names import NODE_LEVEL_FIELDS, NODES, ROLLING_UPGR
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, UNSPECIFIC_UPGRADES, list_differing_layers, value_for_layers
 from supportable.facts.scopes import fits
 from supportable.facts.topic_fields import topic_definitions
-from supportable.fleet.engines.codes import mask_true
+from supportable.fleet.engines.codes import read_flags
 from supportable.fleet.engines.columns import FactBatch, FactColumns, Flags, as_array, as_flags
 from supportable.fleet.engines.topics import add_fields_of_topics, mark_unused
 from supportable.fleet.rows.normal_form import absent_column, complete_column, topics_among
@@ -127,10 +127,10 @@ def _add_agreed_levels(rows: FactBatch) -> bool:
 
     Two nodes with SQL Server 2019 and cumulative update 5 give the row both facts. If one has 2017 instead, it gets neither.
     """
-    complete = mask_true(rows.deployments.columns.get(complete_column(NODES)), complete_column(NODES))
-    if rows.nodes is None or complete is None:
+    complete = read_flags(rows.deployments.columns, complete_column(NODES), rows.deployments.rows)
+    if rows.nodes is None or not complete.any():
         return False
-    has_added, agree_so_far = False, complete.view(np.bool_)
+    has_added, agree_so_far = False, complete
     for field, node_field in NODE_LEVEL_FIELDS.items():
         column = rows.nodes.columns.get(node_field)
         if column is None or (column.null_count == len(column) and field in rows.deployments.columns):

@@ -17,8 +17,8 @@ from numpy.typing import NDArray
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.fleet.engines.codes import mask_true
-from supportable.fleet.engines.run_tables import unpack_items
+from supportable.fleet.engines.codes import read_flags
+from supportable.fleet.engines.listings import unpack_items
 from supportable.fleet.rows.normal_form import KEY, absent_column, complete_column
 
 _TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}
@@ -29,8 +29,7 @@ class _Listing:
 
     def __init__(self, columns: dict[str, Any], rows: int, name: str) -> None:
         listing_items = unpack_items(columns, rows, name)
-        total = int(listing_items.counts.sum())
-        empty = (listing_items.counts == 0) & (listing_items.complete == 0)
+        empty = (listing_items.counts == 0) & ~listing_items.complete
         # A list without items that is not known to be complete gets one placeholder item, whose values are all NULL.
         # With the counts 2, 0, 1, the new counts are 2, 1, 1, and `sources` (each item's old index) is 0, 1, NULL, 2.
         counts = np.where(empty, 1, listing_items.counts)
@@ -38,10 +37,10 @@ class _Listing:
         old_indices = np.zeros(int(counts.sum()), np.int64)
         is_placeholder = np.zeros(len(old_indices), bool)
         is_placeholder[(ends - counts)[empty]] = True
-        old_indices[~is_placeholder] = np.arange(total)
+        old_indices[~is_placeholder] = np.arange(listing_items.total)
         sources = pa.array(old_indices, mask=is_placeholder)
         self.columns = {column: array.take(sources) for column, array in listing_items.columns.items()}
-        self.counts, self.complete, self.items = counts, listing_items.complete.astype(bool), len(old_indices)
+        self.counts, self.complete, self.items = counts, listing_items.complete, len(old_indices)
 
 
 class FillableRows:
@@ -107,16 +106,14 @@ class FillableRows:
 def _is_unknown(columns: dict[str, Any], field: str, count: int) -> NDArray[np.bool_]:
     array = columns.get(field)
     is_null = np.ones(count, bool) if array is None else np.asarray(array.is_null().to_numpy(zero_copy_only=False))
-    absent = mask_true(columns.get(absent_column(field)), absent_column(field))
-    return is_null if absent is None else is_null & (absent == 0)
+    return is_null & ~read_flags(columns, absent_column(field), count)
 
 
 def _fill(columns: dict[str, Any], field: str, value: Value | Absence, count: int) -> None:
     """Set a field wherever it is unknown, by replacing its column in `columns`."""
     unknown = _is_unknown(columns, field, count)
     if value is ABSENT:
-        absent = mask_true(columns.get(absent_column(field)), absent_column(field))
-        columns[absent_column(field)] = pa.array(unknown if absent is None else unknown | (absent == 1))
+        columns[absent_column(field)] = pa.array(unknown | read_flags(columns, absent_column(field), count))
         return
     kind = _TYPES.get(FIELDS[field].kind, pa.string())
     array = columns.get(field)

@@ -22,7 +22,7 @@ from numpy.typing import NDArray
 from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines import snapshots
 from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, DecidingFacts, UndecidedPatterns, describe_deciding_facts, item_names
-from supportable.fleet.engines.tables import ClauseMasks, TableRunner
+from supportable.fleet.engines.tables import ClauseMasks
 from supportable.fleet.rows.normal_form import KEY
 from supportable.policy.engine.compile import Compiled
 
@@ -42,7 +42,7 @@ EngineMaker = Callable[[snapshots.MomentTables], Engine]
 
 def make_table_engine(moment_tables: snapshots.MomentTables) -> Engine:
     """Return the engine of class codes and lookup tables."""
-    return TableRunner(moment_tables.tables).masks
+    return moment_tables.tables.masks
 
 
 class IssuerCounts(NamedTuple):

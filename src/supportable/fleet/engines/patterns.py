@@ -25,15 +25,16 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.item_names import placeholder_name
 from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines.arrow import schema_of
-from supportable.fleet.engines.codes import ClassCoder, ValueNumberer
+from supportable.fleet.engines.codes import Codes, Columns, columns_of, encode_field, number_for_same, stack_codes
 from supportable.fleet.engines.filling import FillableRows
+from supportable.fleet.engines.listings import unpack_items
 from supportable.fleet.engines.row_codes import row_at
-from supportable.fleet.engines.run_tables import unpack_items
 from supportable.fleet.engines.snapshots import LevelRange, MomentTables, compile_moments, level_range_at
 from supportable.fleet.engines.tables import ClauseMasks
-from supportable.fleet.rows.normal_form import absent_column, columns_read, deployment_of_row
+from supportable.fleet.rows.normal_form import columns_read, deployment_of_row
 from supportable.policy.engine.clauses import Pack, conditions_read, fields_read
 from supportable.policy.engine.compile import Compiled
+from supportable.policy.engine.value_classes import ValueClasses
 from supportable.verdict.ambiguity import ambiguous_facts, read_both_ways
 from supportable.verdict.deciding import make_value_lookup
 from supportable.verdict.undecided import UndecidedCache, make_deciding_search
@@ -91,15 +92,14 @@ class UndecidedPatterns:
     ) -> None:
         self.packs, self.moment_tables, self.engine = list(packs), moment_tables, engine
         pack = moment_tables.joined.pack
-        clauses = [pack.clauses[place] for place in moment_tables.tables.order]
+        clauses = moment_tables.tables.clauses
         # For each clause, in the order of their bits: its fields, and the level to which it lowers a row (0 is unsupported, 2 full).
         self.reads = [frozenset(fields_read(clause, pack.matrices)) for clause in clauses]
         self.caps = np.array([2 - pack.tier_rank(clause.caps or "") for clause in clauses], np.int8)
         self.fields, self.listings = columns_read([pack])
         self.columns = frozenset(schema_of([pack]).names)
-        coders = {name: ClassCoder(classes) for name, classes in moment_tables.tables.classes.items()}
-        self.whole = _coders_of(None, coders)
-        self.items = {listing: _coders_of(listing, coders) for listing in self.listings}
+        self.whole = _classes_of(None, moment_tables.tables.classes)
+        self.items = {listing: _classes_of(listing, moment_tables.tables.classes) for listing in self.listings}
         conditions = [condition for clause in clauses for condition in conditions_read(clause, pack.matrices)]
         self.same = tuple(dict.fromkeys(condition.field for condition in conditions if isinstance(condition, Same)))
         """The fields of which a clause asks whether all items agree."""
@@ -158,8 +158,8 @@ class UndecidedPatterns:
         read, its size (`b"2,1"` is two items in a complete list) and the codes of its items.
         """
         count = batch.num_rows
-        columns = {name: batch.column(name) for name in batch.schema.names}
-        deployment_codes = _stack_codes(_encode_fields(columns, self.whole, count), count)
+        columns = columns_of(batch)
+        deployment_codes = stack_codes(_encode_fields(columns, self.whole, count), count)
         codes_by_listing = {listing: self._item_codes(columns, listing, count) for listing in self.listings}
         patterns = []
         for at, packed_flags in enumerate(np.packbits(flags, axis=1)):
@@ -188,17 +188,14 @@ class UndecidedPatterns:
     def _list_same_fields(self, listing: str) -> list[str]:
         return [field for field in self.same if FIELDS[field].listing == listing]
 
-    def _item_codes(self, columns: Mapping[str, Any], listing: str, count: int) -> tuple[NDArray[np.uint32], list[int], list[bytes]]:
+    def _item_codes(self, columns: Columns, listing: str, count: int) -> tuple[Codes, list[int], list[bytes]]:
         """Return the codes of all items, each row's offset into them, and each row's item count and completeness."""
         items = unpack_items(columns, count, listing)
-        total = int(items.counts.sum())
-        codes = _encode_fields(items.columns, self.items[listing], total)
+        codes = _encode_fields(items.columns, self.items[listing], items.total)
         for field in self._list_same_fields(listing):
-            array = items.columns.get(field, pa.nulls(total))
-            identities = ValueNumberer(field).numbers(array, items.columns.get(absent_column(field)))
-            codes.append(renumber_within_rows(identities, items.counts))
-        sizes = [f"{number},{complete}".encode() for number, complete in zip(items.counts.tolist(), items.complete.tolist(), strict=True)]
-        return _stack_codes(codes, total), [0, *np.cumsum(items.counts).tolist()], sizes
+            codes.append(renumber_within_rows(number_for_same(items.columns, field, items.total), items.counts))
+        sizes = [b"%d,%d" % size for size in zip(items.counts.tolist(), items.complete.tolist(), strict=True)]
+        return stack_codes(codes, items.total), items.offsets.tolist(), sizes
 
     def rows(self) -> Any:
         """Return one row of each pattern, by its number, as a table."""
@@ -335,20 +332,13 @@ def describe_deciding_facts(fact_refs: DecidingFacts, names_by_listing: Mapping[
     return described
 
 
-def _coders_of(listing: str | None, coders: Mapping[str, ClassCoder]) -> dict[str, ClassCoder]:
-    """Return the coders for the items of a listing, or for the whole deployment if it is `None`."""
-    return {name: coder for name, coder in coders.items() if FIELDS[name].listing == listing}
+def _classes_of(listing: str | None, classes: Mapping[str, ValueClasses]) -> dict[str, ValueClasses]:
+    """Return the classes for the items of a listing, or for the whole deployment if it is `None`."""
+    return {field: of_field for field, of_field in classes.items() if FIELDS[field].listing == listing}
 
 
-def _encode_fields(columns: Mapping[str, Any], coders: Mapping[str, ClassCoder], count: int) -> list[NDArray[Any]]:
-    return [
-        coder.codes(columns[name] if name in columns else pa.nulls(count), columns.get(absent_column(name)))
-        for name, coder in coders.items()
-    ]
-
-
-def _stack_codes(codes: Sequence[NDArray[Any]], count: int) -> NDArray[np.uint32]:
-    return np.stack(codes, axis=1).astype(np.uint32) if codes else np.zeros((count, 0), np.uint32)
+def _encode_fields(columns: Columns, classes: Mapping[str, ValueClasses], count: int) -> list[Codes]:
+    return [encode_field(columns, field, count, of_field.of) for field, of_field in classes.items()]
 
 
 def renumber_within_rows(numbers: NDArray[np.uint32], counts: NDArray[np.int64]) -> NDArray[np.uint32]:

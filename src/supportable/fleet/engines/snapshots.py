@@ -19,8 +19,7 @@ from numpy.typing import NDArray
 
 from supportable.fleet.comparing.snapshots import MergedPack
 from supportable.fleet.engines.row_codes import distinct_rows
-from supportable.fleet.engines.run_tables import Words
-from supportable.fleet.engines.tables import ClauseMasks, CompiledTables, compile_tables, find_highest_ranks, mask_of
+from supportable.fleet.engines.tables import ClauseMasks, CompiledTables, Words, compile_tables, find_highest_ranks, mask_of
 from supportable.policy.engine.clauses import Level
 
 SILENT, PERHAPS_FULL = 6, 7
@@ -87,7 +86,7 @@ def compile_moments(merged: MergedPack) -> MomentTables:
     moments = []
     for clause_indices in merged.moments:
         clauses = mask_of((bit_of[clause_index] for clause_index in clause_indices), tables.words)
-        ranks_in_effect = tuple((rank, words & clauses[: len(words)]) for rank, words in tables.ranks)
+        ranks_in_effect = tuple((rank, words & clauses) for rank, words in tables.ranks)
         notes = [bit_of[clause_index] for clause_index in merged.notes.intersection(clause_indices)]
         moments.append(MomentMasks(clauses, ranks_in_effect, mask_of(notes, tables.words) if notes else None))
     return MomentTables(merged, tables, tuple(moments))
@@ -108,7 +107,7 @@ def level_range_at(moment: MomentMasks, masks: ClauseMasks) -> LevelRange:
     applies = np.logical_or.reduce(masks.surely & moment.clauses[:, None], axis=0)
     covered = applies | (worst_otherwise < Level.FULL)
     if moment.notes is not None:
-        covered |= np.logical_or.reduce(may_fail_or_harmless & moment.notes[: len(may_fail), None], axis=0)
+        covered |= np.logical_or.reduce(may_fail_or_harmless & moment.notes[:, None], axis=0)
     return LevelRange(applies=applies, covered=covered, worst=np.where(applies, worst_if_applies, worst_otherwise), best=best)
 
 

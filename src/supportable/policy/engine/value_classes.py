@@ -11,7 +11,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from supportable.facts.conditions import Condition, InMatrix, Is, Matrix, Order, Present, compare, holds
-from supportable.facts.fact import ABSENT, Value
+from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS
 from supportable.facts.scopes import list_equated_values
 
@@ -40,13 +40,15 @@ class ValueClasses(NamedTuple):
     other: int
     truths: Mapping[Atom, tuple[int, ...]]
 
-    def of(self, value: Value) -> int:
-        """Return the class of a known value.
+    def of(self, value: Value | Absence) -> int:
+        """Return the class of a known or absent value.
 
         >>> made = classes_of("workload.service_pack", [Order("workload.service_pack", "at_least", 2)])
         >>> [made.of(number) for number in (0, 1, 2, 9)], made.truths[Order("workload.service_pack", "at_least", 2)]
         ([1, 1, 2, 2], (1, 0, 2))
         """
+        if isinstance(value, Absence):
+            return self.absent
         named_class = self.named.get(value)
         if named_class is not None:
             return named_class
