@@ -287,3 +287,34 @@ def test_the_tools_and_the_console_have_the_step(tmp_path):
     with console_in_process(tmp_path) as console:
         console.post("/deployments", name="a", facts=facts)
         assert "Upgrade MySQL 8.4 to MySQL 9.7" in str(console.get("/deployments/a/plan", program="MySQL 9.7"))
+
+
+LAMP = "os: CentOS 7\ncluster: none\napplication: MySQL 8.0\nsoftware: [PHP 7.4{}]\n"
+
+
+@pytest.mark.parametrize(("origin", "target"), [("", "PHP 8.3 (distribution's package)"), (" (vendor's package)", "PHP 8.6")])
+def test_a_program_is_installed_on_the_new_machine_before_the_cutover(origin, target):
+    building, installing, cutover = plan(LAMP.format(origin)).steps
+
+    assert f"before the cutover: install {target} in place of PHP 7.4" in installing.title
+    assert [step.impact for step in (building, installing, cutover)] == [*["none until the cutover"] * 2, "cutover to the new machine"]
+
+
+@pytest.mark.parametrize("form", ["text", "markdown", "html", "ics"])
+def test_a_step_says_that_only_dates_were_compared(form):
+    printed = plan(LAMP.format("")).render(form, width=1000).replace("\r\n ", "")
+
+    assert "were not checked" in printed and "No known end before" in printed and "No known problem" not in printed
+
+
+def test_a_package_ends_with_its_system_and_does_not_bring_the_move_forward():
+    text = "os: Debian 12\ncluster: none\napplication: file server\nsoftware: [PHP 8.2 (distribution's package)]\n"
+
+    assert [due for due, _ in list_work(text)] == ["2028-06-30", "2028-06-30"] and plan(text).target_met
+
+
+def test_a_kept_program_that_may_have_ended_leaves_the_plan_undecided():
+    text = "os: RHEL 9\ncluster: none\napplication: PostgreSQL 13\nsoftware: [PHP 8.0]\n"
+
+    assert "this step can wait" in plan(text).steps[1].reason and plan(text).target_met
+    assert plan(text, keep="PHP").steps and plan(text, keep="PHP").target_met is None
