@@ -1,8 +1,8 @@
-"""Measure what lists of programs cost in a fleet: `python bench/programs.py [--machines N] [--rounds N] [export cell five large report]`.
+"""Measure what lists of programs cost in a fleet: `python bench/programs.py [--machines N] [--rounds N] [WORK ...]`.
 
 The inventories are drawn from a fixed seed. Each machine has one of a few operating systems and databases, some common programs in
 releases that are current or have ended, and many that have no dates. Hardly two machines have the same list. Every figure is a ratio of
-processor times on one core, so a busy machine will do. Needs Linux.
+processor times, so a busy machine will do. All but `plan` run on one core; that has two, and counts its workers. Needs Linux.
 """
 
 import argparse
@@ -18,8 +18,8 @@ from runs import ROOT, Cost, Run, cost, in_turns, megabytes, milliseconds, ratio
 
 from fleet_answers import DAY
 
-WORK = ("export", "cell", "five", "large", "report")
-IN_EXPORT, IN_CELL = 150, 25
+WORK = ("export", "cell", "five", "large", "report", "plan")
+IN_EXPORT, IN_CELL, IN_PLAN = 150, 25, 10
 IN_REPORT, LISTED = 3, 5_000
 """The programs of a machine in the report, and the most machines that its statement lists."""
 
@@ -132,6 +132,8 @@ def measure(folder: Path, work: Sequence[str], count: int, rounds: int) -> None:
         pairs = [(cost(run), cost(base)) for _ in range(rounds)]
         report(title, [first for first, _ in pairs], [second for _, second in pairs], goal)
 
+    cores = sorted(os.sched_getaffinity(0))
+    os.sched_setaffinity(0, cores[:1])
     check = Run(ROOT / "src", folder, ("check", str(ROOT / "examples" / "orders.yaml"), *DAY))
     five = save_sheet(folder, 5, IN_CELL)
     in_turns({"check": check, "fleet": fleet("check", five), "plan": fleet("plan", five)}, rounds=0)  # Fills the caches.
@@ -154,6 +156,12 @@ def measure(folder: Path, work: Sequence[str], count: int, rounds: int) -> None:
         sheets = [save_sheet(folder, machines, IN_REPORT) for machines in (LISTED, LISTED // 10)]
         large, small = (fleet("check", sheet, "--report", f"{sheet}.html") for sheet in sheets)
         report(f"the HTML report of {LISTED} machines, against {LISTED // 10}", [cost(large)], [cost(small)], 11)
+    if "plan" in work:
+        os.sched_setaffinity(0, cores[:2])
+        for machines in (100, 1_000):
+            sheet = save_sheet(folder, machines, IN_PLAN)
+            title = f"fleet plan of {machines} machines with {IN_PLAN} programs, against fleet check"
+            compare(title, fleet("plan", sheet), fleet("check", sheet), 2.5)
 
 
 def main() -> None:
@@ -163,7 +171,6 @@ def main() -> None:
     parser.add_argument("--machines", type=int, default=300)
     parser.add_argument("--rounds", type=int, default=3)
     options = parser.parse_args()
-    os.sched_setaffinity(0, {min(os.sched_getaffinity(0))})
     with TemporaryDirectory() as folder:
         measure(Path(folder), options.work, options.machines, options.rounds)
 

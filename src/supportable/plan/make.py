@@ -123,7 +123,8 @@ class Planning(SharedWork):
         # Imported lazily for fast startup: most systems have one application.
         from supportable.plan.stages.programs import plan_with_programs
 
-        return plan_with_programs(self, self._plan_main_cached if among_many else self._plan_main, deployment, among_many=among_many)
+        plan_main = self._plan_main_cached if among_many else self._plan_main
+        return plan_with_programs(self, plan_main, deployment, among_many=among_many, before=before)
 
     def _plan_main_cached(self, request: Request, main: Deployment, *, among_many: bool) -> Planned:
         """Return one plan for all systems of a fleet that differ only in their further programs."""

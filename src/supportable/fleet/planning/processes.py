@@ -4,12 +4,13 @@ The workers are those that compute answers (`engines/answer_processes.py`), so `
 `portable` and `opened`. A plan does not depend on those that were made before it, so the result is the same with any number of workers.
 """
 
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from contextlib import closing
-from itertools import chain
+from itertools import batched, chain
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
+from supportable.answer.evaluation.same_facts import identify_facts
 from supportable.errors import SupportableError
 from supportable.facts import vocabulary
 from supportable.facts.catalogue import Vocabulary
@@ -24,9 +25,11 @@ from supportable.plan.make import Planning
 from supportable.plan.stages.request import Request
 from supportable.policy.question import PolicyQuery
 
-PLANS_PER_WORKER_MIN = 15
-"""A worker is started only for this many plans, because it has to load the packs for all dates."""
-_CHUNK_PLANS_MAX = 12
+PLANS_PER_WORKER_MIN = 40
+"""A worker is started only for this many plans, because loading and preparing the packs for all dates takes as long as 20."""
+_COST_OF_PROGRAMS = 0.2
+"""The share of a plan's time that it takes to add a system's programs to a plan that exists."""
+_BATCH_MAX, _CHUNK_BATCHES_MAX = 60, 12
 
 
 class Unplanned(NamedTuple):
@@ -44,23 +47,27 @@ def plan_on_all_cores(
 ) -> dict[int, ConfigurationPlan]:
     """Return the plan of each configuration by its number. The first call of `find_answer` is slow, so the workers start before it."""
     total = len(deployments)
-    # Similar configurations share most of their work, if the same process gets them.
-    order = sorted(deployments, key=lambda index: _name_stack(deployments[index]))
+    # Configurations that differ only in their programs share their main plan, if the same process gets them. Similar ones share much.
+    by_facts: dict[Hashable, list[int]] = {}
+    for index in sorted(deployments, key=lambda index: _name_stack(deployments[index])):
+        by_facts.setdefault(identify_facts(deployments[index]), []).append(index)
+    batches = [batch for indices in by_facts.values() for batch in batched(indices, _BATCH_MAX, strict=False)]
 
     def list_chunks() -> Iterator[list[Unplanned]]:
         start = 0
-        while start < total:
+        while start < len(batches):
             # Chunks shrink towards the end, so that all workers finish together.
-            size = min(_CHUNK_PLANS_MAX, 1 + (total - start) // (4 * usable_cores()))
-            yield [Unplanned(deployments[index], find_answer(index)) for index in order[start : start + size]]
+            size = min(_CHUNK_BATCHES_MAX, 1 + (len(batches) - start) // (4 * usable_cores()))
+            yield [Unplanned(deployments[index], find_answer(index)) for batch in batches[start : start + size] for index in batch]
             start += size
 
     # A cost model that came through a pipe cannot be read again.
     can_share = planning.request.cost is None or planning.request.cost.is_file()
     plans: dict[int, ConfigurationPlan] = {}
-    workers_max = total // PLANS_PER_WORKER_MIN if can_share else 1
+    whole_plans = len(batches) + int((total - len(batches)) * _COST_OF_PROGRAMS)
+    workers_max = whole_plans // PLANS_PER_WORKER_MIN if can_share else 1
     with closing(run_in_workers(Planner(planning), list_chunks(), workers_max=workers_max)) as results:
-        for index, plan in zip(order, chain.from_iterable(results), strict=True):
+        for index, plan in zip(chain.from_iterable(batches), chain.from_iterable(results), strict=True):
             # Repeating a plan that failed raises its error in this process.
             plans[index] = plan or plan_configuration(planning, deployments[index], find_answer(index))
             on_progress(ProgressMessage(f"{number(len(plans))} of {number(total)} distinct configurations planned", len(plans), total))

@@ -83,7 +83,7 @@ class ResultEvaluator:
         self._cache = shared or SharedAnswers()
         self._cache.make_room()
         self._issuers = frozenset(compiled.pack.issuer for compiled in packs)
-        self._is_brief = self._cache.brief and not waivers
+        self.is_brief = self._cache.brief and not waivers
         self._assessments: dict[Hashable, RuleEvaluation] = {}
 
     def failures(self, deployment: Deployment) -> tuple[Failure, ...]:
@@ -139,8 +139,8 @@ class ResultEvaluator:
         return self._look_up(self._assessments, deployment, lambda: self._evaluate_rules(deployment))
 
     def _evaluate_rules(self, deployment: Deployment) -> RuleEvaluation:
-        judgement = None if self._is_brief else self._judge(deployment)  # A brief answer needs no verdict on each clause.
-        sharing = self._issuers if self._is_brief and deployment.programs else None
+        judgement = None if self.is_brief else self._judge(deployment)  # A brief answer needs no verdict on each clause.
+        sharing = self._issuers if self.is_brief and deployment.programs else None
         return assess(with_active_contracts(deployment, self.as_of), partial(self._context_for, judgement=judgement), sharing)
 
     def _context_for(self, deployment: Deployment, judgement: Judgement | None) -> RuleContext:
@@ -157,7 +157,7 @@ class ResultEvaluator:
     def _build_answer(self, deployment: Deployment) -> Answer:
         assessment = self._assess(deployment)
         decision = decide(assessment, as_of=self.as_of)
-        if not self._is_brief:
+        if not self.is_brief:
             decision = add_details(decision, assessment, self._judge(deployment))
         if not self.documents or decision.status != NOT_COVERED:
             return put_into_words(decision)

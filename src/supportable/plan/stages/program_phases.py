@@ -13,9 +13,10 @@ from supportable.formatting.words import joined
 from supportable.plan.schedule.due import Deadline, Due, Now, due_order, earliest
 from supportable.plan.schedule.evaluator import CheckedState, ResultEvaluator
 from supportable.plan.schedule.partial_work import new_value
-from supportable.plan.schedule.scheduled_step import ScheduledStep, Site, follow_steps, with_cutover_last
+from supportable.plan.schedule.scheduled_step import ProgramChange, ScheduledStep, Site, follow_steps, with_cutover_last
 from supportable.plan.schedule.timetable import Phase
 from supportable.plan.stages.program_work import ProgramWork, builds_cluster
+from supportable.products.applications import read_application
 
 
 def split_phase(phase: Phase) -> Iterator[Phase]:
@@ -37,12 +38,19 @@ def interleave(parts: Sequence[Phase], work: list[ProgramWork], states: list[Dep
     def list_programs() -> list[Program]:
         return [follow_steps(program, finished) for program in evaluator.deployment.programs]
 
-    def check(main: Deployment) -> CheckedState:
+    def check(main: Deployment, change: ProgramChange | None = None) -> CheckedState:
         """Check a state of the main plan with the programs, and machines such as a witness, as the `finished` steps leave them."""
         forgotten = {step.field: states[0].fact(step.field) for step in other_machine_steps if step.field not in main.values}
         done = [scheduled.step for scheduled in finished]
         upgraded = {step.field: fact_for(new_value(step), INFERRED) for step in other_machine_steps if step in done}
-        return evaluator.check(main.with_facts(forgotten | upgraded).with_programs(list_programs()))
+        state = main.with_facts(forgotten | upgraded).with_programs(list_programs())
+        is_last = main is states[-1] and all(step in finished for entry in work for step in entry.steps)
+        if is_last or not evaluator.is_brief:
+            return evaluator.check(state)
+        # A fleet shows no state on the way, and only a program with rules can fail there. Without the others, systems share the check.
+        upgraded_name = change.new.name if change else None  # The step names its vendor.
+        needed = [program for program in state.programs if program.name == upgraded_name or read_application(program.full_name)]
+        return evaluator.check(state.with_programs(needed))._replace(deployment=state)
 
     def check_again(steps: Sequence[ScheduledStep], programs: tuple[Program, ...]) -> tuple[ScheduledStep, ...]:
         return tuple(step._replace(after=step.after and check(step.after.deployment), other_programs=programs) for step in steps)
@@ -55,7 +63,7 @@ def interleave(parts: Sequence[Phase], work: list[ProgramWork], states: list[Dep
             for step in program_work.steps:
                 if step not in finished:  # Otherwise it was a step of the move.
                     finished.append(step)
-                    steps.append(step._replace(after=check(main)))
+                    steps.append(step._replace(after=check(main, step.program)))
             state = check(main)
             yield Phase(program_work.due, tuple(steps), state.answer, choice={}, result=state.deployment, expires=None)
         if position < len(parts):

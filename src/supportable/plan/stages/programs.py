@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
-from supportable.answer.programs.main_instance import with_most_urgent_instance
+from supportable.answer.programs.main_instance import list_instances, with_most_urgent_instance
 from supportable.answer.programs.placing import choose_surest
 from supportable.answer.status import SUPPORTED
 from supportable.facts.deployment import Deployment
@@ -41,18 +41,24 @@ from supportable.products.main_application import make_main
 from supportable.products.undated import lacks_release
 
 
-def plan_with_programs(shared: SharedWork, plan_main: PlanMain, deployment: Deployment, *, among_many: bool) -> Planned:
-    """Return the plan for a system that has programs. `among_many` says that it is one of a fleet."""
+def plan_with_programs(
+    shared: SharedWork, plan_main: PlanMain, deployment: Deployment, *, among_many: bool, before: Answer | None
+) -> Planned:
+    """Return the plan for a system that has programs. `among_many` says that it is one of a fleet, which may know its answer `before`."""
     request, main_limits = shared.request, shared.request.limits.without_programs()
-    whole_system = with_most_urgent_instance(deployment, assessment_of(shared.judge(deployment)).normalised.context_for)
+    whole_system = deployment
+    if list_instances(deployment):  # Otherwise the strict verdicts, which are slow, are not needed.
+        whole_system = with_most_urgent_instance(deployment, assessment_of(shared.judge(deployment)).normalised.context_for)
     # A fleet has rules for all that its systems use, such as antivirus. What this one does not state counts as unused, as in `check`.
     in_effect = with_unused(whole_system, shared.topics) if among_many else whole_system
     evaluator = shared.evaluator_on(shared.question.as_of, in_effect, involved=shared.issuers, brief=among_many)
     evaluator.documents = shared.question.documents
+    before = evaluator.answer_for(in_effect, before)
 
     def plan_allowing(allow: AllowedValues) -> Planned:
         main_request = request._replace(keep=main_limits.keep, allow={**main_limits.allow, **allow}, want=main_limits.want)
-        return _add_programs(shared, plan_main, plan_main(main_request, whole_system.with_programs(()), among_many=among_many), evaluator)
+        main = plan_main(main_request, whole_system.with_programs(()), among_many=among_many)
+        return _add_programs(shared, plan_main, main, evaluator, before)
 
     planned = plan_allowing({})
     if OS_RELEASE not in main_limits.fields:
@@ -80,12 +86,11 @@ def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[AllowedValues], P
     return planned
 
 
-def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evaluator: ResultEvaluator) -> Planned:
+def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evaluator: ResultEvaluator, before: Answer) -> Planned:
     """Return the main plan with the steps for the programs of `evaluator.deployment`."""
     advice, programs = main.advice, evaluator.deployment.programs
     parts = [part for phase in advice.work for part in split_phase(phase)]
     planner = ProgramPlanner(shared, plan_main, evaluator, advice.start, parts)
-    before = evaluator.answer_for(evaluator.deployment)
     work, missed_targets = _find_work(planner, evaluator, shared.request.limits)
 
     phases = join_by_day(list(interleave(parts, work, planner.states, evaluator)))
