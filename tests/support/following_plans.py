@@ -117,6 +117,8 @@ def _list_nodes(state: Deployment, done: ScheduledStep) -> list[str]:
 
 def carry_out(state: Deployment, done: ScheduledStep) -> Deployment:
     """Return the state after a step, on the nodes that the step names."""
+    if done.only_cuts_over:
+        return state
     values = {part.field: part.values[0] for part in (done.step, *done.along, *list_relied_on(done))}
     values |= {setting.field: setting.value for setting in done.settings}
     if done.changes_release:

@@ -125,7 +125,7 @@ def list_skips(planned):
         start = node
         for steps in (phase.instead, phase.steps):
             node = start
-            for done in steps:
+            for done in (done for done in steps if not done.only_cuts_over):
                 field, value = done.step.field, done.step.values[0]
                 reinstalls = done.procedure is not None and done.procedure.reinstalls
                 is_checked = done.in_place and field in (WORKLOAD_RELEASE, OS_RELEASE) and not reinstalls

@@ -28,7 +28,7 @@ def list_work_on_nodes(run):
         start = nodes
         for steps in (phase.instead, phase.steps):
             nodes = dict(start)
-            for done in steps:
+            for done in (done for done in steps if not done.only_cuts_over):
                 change = {part.field: part.values[0] for part in (done.step, *done.along)}
                 # A step without nodes is about all of them.
                 for name in [name for name in done.nodes if name in nodes] or list(nodes):

@@ -28,7 +28,7 @@ from supportable.plan.stages.horizon import find_nearer_horizon
 from supportable.plan.stages.kept_updates import drop_alternatives_through_kept, exclude_barred_target, find_kept_obstacles
 from supportable.plan.stages.order import check_each_state, put_in_order
 from supportable.plan.stages.preliminary import PreliminaryWork, change_edition_first, change_settings_first, prepend_work
-from supportable.plan.stages.report import gather_report, without_steps
+from supportable.plan.stages.report import gather_report, with_cutovers_last, without_steps
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.scope import apply_limits
 from supportable.plan.stages.shared_work import Progress, SharedWork
@@ -119,7 +119,7 @@ class Planning(SharedWork):
         """Return one deployment's plan. `among_many` says that it is one of a fleet; `before` is its answer, if the caller has that."""
         deployment = with_named_programs(deployment)
         if not (deployment.programs or has_other_machine(deployment)):
-            return self._plan_one_application(deployment, before, among_many=among_many)
+            return with_cutovers_last(self._plan_one_application(deployment, before, among_many=among_many))
         # Imported lazily for fast startup: most systems have one application.
         from supportable.plan.stages.programs import plan_with_programs
 

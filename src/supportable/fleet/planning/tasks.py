@@ -42,6 +42,7 @@ from supportable.products.catalogue import find_listed_program
 from supportable.products.ends import Machine, find_support
 from supportable.upgrades.releases import name_major_release
 
+_CHECK_PROGRAMS = "Test the applications on each new release that has only end dates. They and its requirements were not checked."
 _CHECK_HOST = "First check that the host supports a virtual machine's new operating system: the host's release is not known."
 _RELEASE_FIELDS = (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR_VERSION)
 _NEEDED_BY_GUEST = "The new release of a guest needs it."
@@ -258,7 +259,9 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
         when = f" on {day_in_words(phase.due.own.day)}" if isinstance(phase.due, BroughtForward) else ""
         reasons = [f"{capitalised(phase.due.because)}{when}."]
     lagging_nodes = phase.finishes.behind if phase.finishes else ()
-    checks = (_CHECK_HOST,) if _needs_host_check(steps, advice.start) else ()
+    checks: tuple[str, ...] = (_CHECK_HOST,) if _needs_host_check(steps, advice.start) else ()
+    if any(step.scheduled.program and step.scheduled.program.has_only_dates for step in steps):
+        checks += (_CHECK_PROGRAMS,)
     hours = sum(_count_hours(step.scheduled, advice) for step in steps)
     return Task(
         due=phase.due,

@@ -121,7 +121,7 @@ class StepInstructions(NamedTuple):
         scheduled = self.scheduled
         is_on_new_cluster = scheduled.site is Site.NEW_CLUSTER
         # There, one step builds the cluster, and another may bring the application's new release.
-        builds_machines = scheduled.step.field == OS_RELEASE and scheduled.changes_release if is_on_new_cluster else scheduled.builds
+        builds_machines = scheduled.step.field == OS_RELEASE if is_on_new_cluster else scheduled.builds
         upgrade = (find_migration(self.phase) or scheduled) if is_on_new_cluster else scheduled
         ahead = list_real_names(node.name for node in self.planned.plan.deployment.nodes if node.name not in upgrade.nodes_behind)
         if builds_machines and upgrade.nodes_behind and ahead:
@@ -132,7 +132,7 @@ class StepInstructions(NamedTuple):
     def _list_precautions(self, confirmation: str | None) -> Iterator[str]:
         """Yield what to find out first, and the backup."""
         scheduled = self.scheduled
-        is_new_os = scheduled.step.field == OS_RELEASE and not scheduled.only_cuts_over
+        is_new_os = scheduled.step.field == OS_RELEASE
         if scheduled.pair is PairStatus.NO_TABLE and (scheduled.after is None or scheduled.after.answer.status != SUPPORTED):
             yield UNCONFIRMED_PAIR
         elif is_new_os and scheduled.pair is not PairStatus.OMITTED and _has_unknown_application(self.planned.advice.last):

@@ -53,7 +53,7 @@ def find_guide(scheduled: ScheduledStep) -> str | None:
         # If a later step moves the application, only notes say how to build the cluster. The guide is that of their first instruction.
         first_instruction = make_checklist(None, scheduled.prerequisites).do[:1]
         source = next((note.source for note in scheduled.prerequisites if note.says in first_instruction), None)
-    if source is None or not source.vendor or not scheduled.changes_release:
+    if source is None or not source.vendor or not (scheduled.changes_release or scheduled.only_cuts_over):
         return None
     return printable(source.address or source.name)
 
@@ -62,8 +62,6 @@ def ask_for_confirmation(
     scheduled: ScheduledStep, phase: Sequence[ScheduledStep], planned: Planned, *, has_instructions: bool
 ) -> str | None:
     """Return the request for what no public document of the vendor confirms: the procedure, or else the upgrade path."""
-    if scheduled.only_cuts_over:
-        return None
     procedure, move = _find_procedure(scheduled, phase), planned.basis.model.moves.get(scheduled.step.field)
     is_upgrade = scheduled.program or scheduled.step.field == CLUSTER_SOFTWARE or (move is not None and move.work in _UPGRADES)
     if is_upgrade and (procedure is None or not procedure.source.vendor):

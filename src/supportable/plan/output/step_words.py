@@ -51,7 +51,7 @@ class StepWords:
         interruptions = list_interruptions(scheduled, phase, fix_effects=effects, is_single_machine=is_single_machine)
 
         instructions = StepInstructions(scheduled, phase, self._planned, self._fixes, is_single_machine)
-        minimums = [] if scheduled.only_cuts_over else list(find_minimums(scheduled, phase, self._packs))
+        minimums = list(find_minimums(scheduled, phase, self._packs))
         confirmation = ask_for_confirmation(scheduled, phase, self._planned, has_instructions=instructions.has_work())
         checklist = instructions.gather(minimums, confirmation)
         unmet = [printable(note.sentence) for note in scheduled.prerequisites if note.state is PrerequisiteState.CONTRADICTED]

@@ -34,6 +34,12 @@ def find_hazards(steps: Sequence[ScheduledStep], evaluator: ResultEvaluator) -> 
                     yield Hazard(number, problem)
 
 
+def renumber_hazards(hazards: Sequence[Hazard], steps: Sequence[ScheduledStep]) -> tuple[Hazard, ...]:
+    """Return the hazards of the main application's steps, once those of programs and the cutovers stand between them."""
+    numbers = [number for number, step in enumerate(steps, 1) if not (step.program or step.only_cuts_over)]
+    return tuple(hazard._replace(number=numbers[hazard.number - 1]) for hazard in hazards)
+
+
 def is_new_failure(failure: Failure, reported: Sequence[Failure], changed_field: str) -> bool:
     """Return whether a change of a field has broken a rule. The life cycle of a stop on the way does not count."""
     clause = failure.outcome.clause

@@ -40,13 +40,16 @@ def _try_to_postpone(steps: tuple[PlanStep, ...], schedule: Schedule, work: DueW
     if _is_needed(steps, without):
         return None
     deadline = without.end_of_replaced(steps)
-    if deadline is None or deadline.day < add_days(due_day(work.due, today=schedule.evaluator.as_of), GAIN_DAYS):
+    today = schedule.evaluator.as_of
+    worthwhile = add_days(due_day(work.due, today=today), GAIN_DAYS)
+    if deadline is None or deadline.day < worthwhile:
         return None
     for phase in later:
         if due_order(phase.due) < due_order(deadline):
             without = fork_until(without, deadline.day, phase.steps)
             if _is_needed(steps, without):
-                return None
+                # They can wait until that work: MariaDB 11.4 stays until its nodes get Debian 13.
+                return DueWork(phase.due, steps) if due_day(phase.due, today=today) >= worthwhile else None
     return DueWork(deadline, steps)
 
 

@@ -15,11 +15,14 @@ from supportable.facts.scopes import KnownValues
 from supportable.plan.model.cost_model import Price
 from supportable.plan.schedule.evaluator import CheckedState
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
-from supportable.plan.search.steps import PlanStep
+from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.policy.tables.procedures import NodeSetting, Procedure, UpgradePath, numbered_releases
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Prerequisite
 from supportable.upgrades.releases import RELEASE_SPECIFIC
+
+_CUTOVER = PlanStep(StepKind.CHANGE, "cutover", items=(), old=(), values=(True,))
+"""It changes no fact."""
 
 
 class Site(Enum):
@@ -96,8 +99,6 @@ class ScheduledStep(NamedTuple):
     other_programs: tuple[Program, ...] = ()
     """For a step of the main application: what else runs on its machines by then."""
 
-    only_cuts_over: bool = False
-    """Whether it moves the service to a new cluster that the steps before have set up. Its `step` repeats the operating system."""
     nodes_behind: tuple[str, ...] = ()
     """For a release or update of the application that some nodes have already: the other nodes."""
     replaceable_nodes: tuple[str, ...] = ()
@@ -116,6 +117,11 @@ class ScheduledStep(NamedTuple):
     def nodes(self) -> tuple[str, ...]:
         """The nodes or other items to work on; none if the step is about the whole system."""
         return self.nodes_behind or self.step.items
+
+    @property
+    def only_cuts_over(self) -> bool:
+        """Whether it moves the service to a new cluster that the steps before have set up."""
+        return self.step == _CUTOVER
 
     @property
     def in_place(self) -> bool:
@@ -137,8 +143,6 @@ class ScheduledStep(NamedTuple):
     @property
     def changes_release(self) -> bool:
         """Whether it installs other software, or another release or update of it."""
-        if self.only_cuts_over:
-            return False
         field = self.step.field
         is_release = field in (*MIGRATION_FIELDS, NODE_WORKLOAD_RELEASE, *RELEASE_SPECIFIC, HYPERVISOR)
         return is_release or bool(self.program or numbered_releases(field))
@@ -152,12 +156,11 @@ def with_cutover_last(steps: Sequence[ScheduledStep], programs: Sequence[Schedul
     on_new_cluster = [position for position, scheduled in enumerate(steps) if scheduled.site is Site.NEW_CLUSTER]
     if len(on_new_cluster) + len(programs) < 2:
         return tuple(steps)
-    build, end = steps[on_new_cluster[0]], on_new_cluster[-1]
-    last = steps[end]
+    end, last = on_new_cluster[-1], steps[on_new_cluster[-1]]
     if last.only_cuts_over or last.step.field == WORKLOAD_RELEASE:
         return (*steps[:end], *programs, *steps[end:])
-    cutover = ScheduledStep(build.step, (), Site.NEW_CLUSTER, Goal(), Price(), per_node=False, only_cuts_over=True, facts=last.facts)
-    cutover = cutover._replace(after=last.after, other_programs=last.other_programs)
+    cutover = ScheduledStep(_CUTOVER, along=(), site=Site.NEW_CLUSTER, purpose=Goal(), price=Price(), per_node=False)
+    cutover = cutover._replace(facts=last.facts, after=last.after, other_programs=last.other_programs)
     return (*steps[:end], last._replace(after=None), *programs, cutover, *steps[end + 1 :])
 
 

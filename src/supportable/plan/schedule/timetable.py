@@ -25,7 +25,7 @@ from supportable.plan.schedule.phases import DueWork, group_by_deadline
 from supportable.plan.schedule.postponing import find_end_after_update, with_postponed, work_that_can_wait
 from supportable.plan.schedule.route import NewCluster, Route
 from supportable.plan.schedule.schedule import Schedule
-from supportable.plan.schedule.scheduled_step import Goal, Interim, ScheduledStep, Site, with_cutover_last
+from supportable.plan.schedule.scheduled_step import Goal, Interim, ScheduledStep, Site
 from supportable.plan.search.search import Choice, Planner
 from supportable.plan.search.steps import PlanStep, Solution, StepKind
 from supportable.upgrades.catching_up import CatchUp
@@ -197,8 +197,8 @@ def _make_phase(due: Due, steps: Sequence[ScheduledStep], schedule: Schedule) ->
     """Return the steps that a schedule has just carried out, as a phase."""
     choice, state = schedule.choice(), schedule.evaluator.check(schedule.result())
     expires = first_deadline(choice, schedule.planner, schedule.evaluator)
-    steps = with_cutover_last([*steps[:-1], steps[-1]._replace(after=state)])
-    return Phase(due, steps=steps, after=state.answer, choice=choice, result=state.deployment, expires=expires)
+    last = steps[-1]._replace(after=state)
+    return Phase(due, steps=(*steps[:-1], last), after=state.answer, choice=choice, result=state.deployment, expires=expires)
 
 
 def _find_imminent_end(steps: Sequence[ScheduledStep], schedule: Schedule) -> Deadline | None:

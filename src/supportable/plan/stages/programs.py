@@ -24,7 +24,7 @@ from supportable.plan.schedule.advice import Advice, find_short_time
 from supportable.plan.schedule.due import earliest
 from supportable.plan.schedule.ended_targets import EndedTarget
 from supportable.plan.schedule.evaluator import ResultEvaluator
-from supportable.plan.schedule.hazards import Hazard
+from supportable.plan.schedule.hazards import Hazard, renumber_hazards
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
@@ -195,11 +195,7 @@ def _find_limits(limits: Limits, program: Program, whole_system: Deployment) -> 
 
 def _list_hazards(steps: Sequence[ScheduledStep], main: Advice, before: Answer) -> Iterator[Hazard]:
     """Yield the main plan's hazards with their new numbers, and the problems that a program has only on the way."""
-    # The main plan may not have had the cutover as a step of its own, so that one is not counted.
-    numbers = [number for number, step in enumerate(steps, 1) if step.program is None and not step.only_cuts_over]
-    for hazard in main.hazards:
-        count = sum(not step.only_cuts_over for step in main.steps[: hazard.number])
-        yield hazard._replace(number=numbers[count - 1])
+    yield from renumber_hazards(main.hazards, steps)
     last = steps[-1].after.answer if steps and steps[-1].after else before
     reported = {problem.clause for answer in (before, last) for problem in answer.findings if problem.application}
     for number, step in enumerate(steps, 1):

@@ -7,8 +7,10 @@ from supportable.facts.field_names import OS_MINOR_RELEASE, OS_RELEASE
 from supportable.plan.path.path import Rollout, plan_rollout
 from supportable.plan.schedule.advice import Advice, WorkOrder, build_advice, find_stopgap, sort_as_advised
 from supportable.plan.schedule.due import Now
+from supportable.plan.schedule.hazards import renumber_hazards
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.planned import Basis, LimitEffects, Planned
+from supportable.plan.schedule.scheduled_step import with_cutover_last
 from supportable.plan.search.steps import Solution
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.scope import Scope
@@ -42,6 +44,14 @@ def _keeps_minor_release(advice: Advice) -> bool:
     fields = {scheduled.step.field for scheduled in advice.steps}
     fields_due_now = {scheduled.step.field for phase in advice.phases if isinstance(phase.due, Now) for scheduled in phase.steps}
     return bool(advice.phases) and OS_MINOR_RELEASE not in fields and OS_RELEASE not in fields_due_now
+
+
+def with_cutovers_last(planned: Planned) -> Planned:
+    """Return a finished plan in which each cutover follows all work on its new cluster. No stage sees the step that this may add."""
+    advice = planned.advice
+    phases = tuple(phase._replace(steps=with_cutover_last(phase.steps)) for phase in advice.work)
+    advice = advice._replace(phases=phases) if advice.phases else advice._replace(meanwhile=phases)
+    return planned._replace(advice=advice._replace(hazards=renumber_hazards(advice.hazards, advice.steps)))
 
 
 def without_steps(planned: Planned) -> Planned:
