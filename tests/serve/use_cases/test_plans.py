@@ -3,10 +3,16 @@
 import html
 import re
 import time
+from io import BytesIO
 
 import pytest
+from openpyxl import load_workbook
 
-from running_console import EXAMPLES, FENCING_OFF, INVENTORY
+from running_console import DAY, EXAMPLES, FENCING_OFF, INVENTORY
+from shipped import CACHE
+from supportable.policy.question import PolicyQuery
+from supportable.serve.storage.selection import Selection
+from supportable.serve.work import selection_files, selection_plan
 
 pytestmark = pytest.mark.system("waits for a console to plan for whole fleets")
 
@@ -90,6 +96,40 @@ def test_the_plan_follows_new_facts(console, ids):
 
     assert "fencing" not in ready(console, "/plan", name="changing").text.lower()
     assert "There is no system to plan for" in ready(console, "/plan", owner="nobody").text
+
+
+def test_the_summary_counts_what_the_lists_hold(console, ids):
+    text = "Server,OS,Application\na,Windows Server 2025,Node.js 24\nb,Windows Server 2025,.NET 10\nc,,SQL Server 2022\nd,,Tomcat 8.5\n"
+    console.api.post("/fleets", files={"export": ("programs.csv", text)}).raise_for_status()
+    page = ready(console, "/plan", fleet="programs").text
+    lists = dict(re.findall(r'(?s)<summary>([^<]*)</summary>\s*<ul class="counted">(.*?)</ul>', page))
+
+    for sentence, heading in (("support still ends", "Support still ends early"), ("the plan depends", "More information needed")):
+        listed = sum(map(int, re.findall(r">(\d+) systems?</b>", lists[heading])))
+        assert re.findall(rf"For (\d+) systems?, {sentence}", page) == [str(listed)]
+
+
+def test_a_workbook_takes_the_plans_of_its_page_unless_the_facts_have_changed(console, monkeypatch, tmp_path):
+    monkeypatch.chdir(tmp_path)  # A task writes into its working folder.
+    chosen, question = Selection(name="planned-once"), PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
+
+    def write_workbook(packed):
+        content = selection_files.write_selection(console.database, chosen, question, kind="plan", notes=(), packed_plans=packed)
+        return str(list(load_workbook(BytesIO(content))["Budget"].values))
+
+    console.keep("planned-once", [("a.yaml", b"os: Windows Server 2012 R2\ncluster: none\nnodes: [once1]\n")])
+    ready(console, "/plan", name="planned-once")
+    _, packed = selection_plan.plan_selection(console.database, chosen, question)
+    with monkeypatch.context() as patch:
+        patch.delattr(selection_plan, "Planning")
+        assert "Windows Server 2012 R2" in write_workbook(packed)
+
+    newer = {"files": ("a.yaml", b"os: Windows Server 2016\ncluster: none\nnodes: [once1]\n")}
+    reply = console.api.post("/deployments/planned-once/readings", files=newer)
+    assert reply.is_success, reply.text
+    download = ready(console, "/plan", name="planned-once", save="xlsx").content
+    for budget in (write_workbook(packed), str(list(load_workbook(BytesIO(download))["Budget"].values))):
+        assert "Windows Server 2016" in budget and "2012" not in budget
 
 
 def test_the_plan_of_one_system_can_stay_in_place(console):

@@ -1,6 +1,6 @@
 """Starts the upgrade plan for a selection of systems, such as all of one owner, in the background.
 
-A later request finds the same plan again for as long as the facts of these systems stay the same.
+A later request, for the page or its workbook, finds the same plan again on that day while the facts of these systems stay the same.
 """
 
 import json
@@ -10,9 +10,9 @@ from typing import Any
 
 from supportable.serve.storage import group_counts
 from supportable.serve.storage.groups import Cutoffs
-from supportable.serve.storage.selection import Selection
+from supportable.serve.storage.selection import DEFAULT_SORT, Selection
 from supportable.serve.web.calls import Call
-from supportable.serve.work.tasks import ReportTexts, plan_selection
+from supportable.serve.work.tasks import plan_selection
 
 
 def begin_plan(call: Call, chosen: Selection) -> str:
@@ -23,11 +23,18 @@ def begin_plan(call: Call, chosen: Selection) -> str:
 def plan_of(call: Call, chosen: Selection) -> dict[str, Any] | None:
     """Return the content of the plan's page, or `None` while it is being computed."""
     report = call.console.report(*_build_plan_task(call, chosen))
-    return dict(json.loads(report["json"])) if report else None
+    return dict(json.loads(report[0])) if report else None
 
 
-def _build_plan_task(call: Call, chosen: Selection) -> tuple[Hashable, Callable[[], ReportTexts]]:
+def find_packed_plans(call: Call, chosen: Selection) -> bytes | None:
+    """Return the plans behind the page, for the task that writes their workbook; `None` while they are being computed."""
+    report = call.console.report(*_build_plan_task(call, chosen))
+    return report[1] if report else None
+
+
+def _build_plan_task(call: Call, chosen: Selection) -> tuple[Hashable, Callable[[], tuple[str, bytes]]]:
     """Return the key under which the plan is cached, and the function that computes it."""
+    chosen = chosen._replace(sort=DEFAULT_SORT)  # A workbook has another order, but the same plans.
     return ("plan", *make_cache_key(call, chosen)), partial(plan_selection, call.console.folder.database, chosen, call.console.question())
 
 

@@ -48,8 +48,14 @@ def csv_file(call: Call, chosen: Selection, name: str) -> Response:
 
 def write_in_background(call: Call, chosen: Selection, *, kind: str, notes: Sequence[str]) -> tuple[bytes | None, str]:
     """Return a file of `work/selection_files.py`, `None` while it is being written, and the progress in words."""
+    packed_plans = None
+    if kind == "plan":
+        packed_plans = plans.find_packed_plans(call, chosen)
+        if packed_plans is None:
+            return None, plans.begin_plan(call, chosen)
     cache_key = (kind, *plans.make_cache_key(call, chosen), tuple(notes), tuple(acceptances.list_all(call.database)))
-    task = partial(tasks.write_selection, call.console.folder.database, chosen, call.console.question(), kind=kind, notes=notes)
+    database, question = call.console.folder.database, call.console.question()
+    task = partial(tasks.write_selection, database, chosen, question, kind=kind, notes=notes, packed_plans=packed_plans)
     return call.console.report(cache_key, task), call.console.begin_report(cache_key, task)[1].text
 
 

@@ -36,11 +36,13 @@ from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.selection import AnsweredSystem, Selection
 from supportable.serve.storage.summaries import summarise_problem
 from supportable.serve.work.fleet_tasks import report_progress
-from supportable.serve.work.selection_plan import SelectedSystem, load_members, plan_members
+from supportable.serve.work.selection_plan import SelectedSystem, load_members, plan_members, unpack_plans
 
 
-def write_selection(address: Path | str, selection: Selection, question: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
-    """Return the content of the file. `notes` stand at the top of a statement."""
+def write_selection(
+    address: Path | str, selection: Selection, question: PolicyQuery, *, kind: str, notes: Sequence[str], packed_plans: bytes | None
+) -> bytes:
+    """Return the content of the file. `notes` stand at the top of a statement, and `packed_plans` are those of a plan's page."""
     members = load_members(address, selection)
     with open_database(address) as database:
         risks, is_partial = AcceptedRisks(database, question.as_of), groups_of(database, selection).is_partial
@@ -55,8 +57,8 @@ def write_selection(address: Path | str, selection: Selection, question: PolicyQ
     path = Path("systems.xlsx")
     with open_workbook(path, question.as_of) as sheets:
         sheets.fill(systems, is_partial=is_partial)
-        if kind == "plan":
-            plans = plan_members(members, question)
+        if packed_plans is not None:
+            plans = unpack_plans(packed_plans, members) or plan_members(members, question)
             by_system = {member.system.id: plan for plan, group in plans.with_members() for member in group}
             planned = []
             for member in members:

@@ -4,10 +4,15 @@
 2. Systems with the same *configuration* (the facts that matter to a plan) are planned once.
 3. It collects the systems of each *line* of the page: a job, a day on which jobs are due, or an entry of a list such as "Extended support".
 4. It stores the systems of each line as a set, so that the line can link to them.
+
+It also returns the plans themselves, packed. The server keeps them with the page, and gives them to the task that writes the workbook.
 """
 
 import json
+import pickle
+import zlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from hashlib import sha256
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -88,9 +93,29 @@ def plan_members(members: Sequence[SelectedSystem], question: PolicyQuery) -> Se
     return SelectionPlans(configurations, groups, planning.until)
 
 
-def plan_selection(address: Path | str, system_filter: Selection, question: PolicyQuery) -> dict[str, str]:
-    """Return the plan as JSON for its page. Each line has the value of the filter `plan` that finds its systems."""
-    plans = plan_members(load_members(address, system_filter), question)
+def _pack_plans(plans: SelectionPlans, members: Sequence[SelectedSystem]) -> bytes:
+    ids = [[member.system.id for member in group] for group in plans.groups]
+    return zlib.compress(pickle.dumps((_digest_facts(members), plans.configurations, ids, plans.until)))
+
+
+def unpack_plans(packed: bytes, members: Sequence[SelectedSystem]) -> SelectionPlans | None:
+    """Return the plans of a page, or `None` if the systems or their facts have changed since those were made."""
+    digest, configurations, ids, until = pickle.loads(zlib.decompress(packed))  # noqa: S301 - written by our own process
+    if digest != _digest_facts(members):
+        return None
+    by_id = {member.system.id: member for member in members}
+    return SelectionPlans(configurations, [[by_id[system_id] for system_id in group] for group in ids], until)
+
+
+def _digest_facts(members: Sequence[SelectedSystem]) -> bytes:
+    facts = sorted((system.id, system.name, system.policy, system.facts, known) for system, known in members)
+    return sha256(json.dumps(facts).encode()).digest()
+
+
+def plan_selection(address: Path | str, system_filter: Selection, question: PolicyQuery) -> tuple[str, bytes]:
+    """Return the page as JSON, and the packed plans. Each line of the page has the value of the filter `plan` that finds its systems."""
+    members = load_members(address, system_filter)
+    plans = plan_members(members, question)
     work = list_work(plans.configurations)
     due = {_line_of(job): last_day(job.due) or "" for job in work}
     members_by_line: dict[PageLine, list[SelectedSystem]] = {}
@@ -104,7 +129,7 @@ def plan_selection(address: Path | str, system_filter: Selection, question: Poli
         store_sets(database, {set_id(ids): ids for ids in id_lists})
         database.commit()
     page = {**_summarise(plans.configurations, work, plans.until, standing), **_describe_sections(work, members_by_line)}
-    return {"json": json.dumps(page)}
+    return json.dumps(page), _pack_plans(plans, members)
 
 
 def load_members(address: Path | str, system_filter: Selection) -> list[SelectedSystem]:

@@ -96,18 +96,20 @@ def plan(
     return report
 
 
-def plan_selection(address: Path | str, selection: Selection, query: PolicyQuery) -> ReportTexts:
-    """Return the plan for a selection of the systems in a database."""
+def plan_selection(address: Path | str, selection: Selection, query: PolicyQuery) -> tuple[str, bytes]:
+    """Return the page of the plan for a selection of the systems in a database, and the plans for its workbook."""
     from supportable.serve.work import selection_plan
 
     return selection_plan.plan_selection(address, selection, query)
 
 
-def write_selection(address: Path | str, selection: Selection, query: PolicyQuery, *, kind: str, notes: Sequence[str]) -> bytes:
+def write_selection(
+    address: Path | str, selection: Selection, query: PolicyQuery, *, kind: str, notes: Sequence[str], packed_plans: bytes | None
+) -> bytes:
     """Return a file about a selection of the systems in a database."""
     from supportable.serve.work import selection_files
 
-    return selection_files.write_selection(address, selection, query, kind=kind, notes=notes)
+    return selection_files.write_selection(address, selection, query, kind=kind, notes=notes, packed_plans=packed_plans)
 
 
 def timeline(reading: Reading, query: PolicyQuery) -> ReportTexts:
