@@ -6,6 +6,7 @@
 ('Java 11', False, True)
 """
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from supportable.products.catalogue import Release
@@ -41,3 +42,10 @@ def find_runtime_need(server: Release) -> RuntimeNeed | None:
         return None
     reached = [start for start in entry["at_least"] if numbers_of(start) <= numbers_of(server.version)]
     return RuntimeNeed(entry["runtime"], entry["at_least"][max(reached, key=numbers_of)], entry["source"]) if reached else None
+
+
+def list_warnings(old: Release, new: Release) -> Iterator[str]:
+    """Yield what changes between two releases of a product, each with its source."""
+    for warning in load_requirements()["warnings"].get(new.product.id, ()):
+        if numbers_of(old.version) < numbers_of(warning["release"]) <= numbers_of(new.version):
+            yield f"{warning['says']} See {warning['source']}"

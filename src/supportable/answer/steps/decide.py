@@ -217,7 +217,7 @@ def _doubt_runtimes(assessment: RuleEvaluation) -> tuple[UnclearInput, ...]:
     # Imported lazily for fast startup: most systems have only products with rules.
     from supportable.answer.programs.runtimes import doubt_runtimes
 
-    return tuple(doubt_runtimes(servers, assessment.normalised.programs, assessment.stated))
+    return doubt_runtimes(servers, assessment.stated.with_programs(assessment.normalised.programs))
 
 
 def _judge_mentions(assessment: RuleEvaluation, *, as_of: str) -> tuple[DoubtfulProgram, ...]:

@@ -22,9 +22,11 @@ from supportable.plan.output.step_fixes import StepFixes
 from supportable.plan.output.words import fill_in_title, list_real_names
 from supportable.plan.schedule.minimums import Minimum
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.schedule.scheduled_step import Goal, ScheduledStep, Site
+from supportable.plan.schedule.scheduled_step import Goal, ProgramChange, ScheduledStep, Site
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
+from supportable.products.catalogue import find_listed_program
+from supportable.products.requirements import find_runtime_need, list_warnings
 from supportable.upgrades.catching_up import describe_replacing
 from supportable.upgrades.checklist import Checklist, list_needed_parts, make_checklist
 from supportable.upgrades.pairs import PairStatus
@@ -93,7 +95,7 @@ class StepInstructions(NamedTuple):
         """Return what a program's step must say beyond the packs, or else the programs that a cutover must not leave behind."""
         change, is_on_new_cluster = self.scheduled.program, self.scheduled.site is Site.NEW_CLUSTER
         if change and change.has_only_dates:
-            return Checklist(warnings=(NOT_CHECKED,), do=INSTALL_AND_TEST if is_on_new_cluster else ())
+            return Checklist(warnings=tuple(_warn_of_new_release(change)), do=INSTALL_AND_TEST if is_on_new_cluster else ())
         if change:
             return Checklist(before=(ONE_CUTOVER,) if is_on_new_cluster else ())
         programs = list(dict.fromkeys(printable(program.full_name) for program in self.scheduled.other_programs))
@@ -162,6 +164,17 @@ def _gather_from_packs(scheduled: ScheduledStep, fixes: StepFixes, needed_parts:
         do=(*settings, *work) if scheduled.builds else (*work, *settings),
         after=(*from_fixes.after, *map(printable, from_procedure.after)),
     )
+
+
+def _warn_of_new_release(change: ProgramChange) -> Iterator[str]:
+    """Yield the little that is known of a program without rules, and say that the rest was not checked."""
+    old, new = find_listed_program(change.old), find_listed_program(change.new)
+    if old and new:
+        yield from list_warnings(old, new)
+    if need := new and find_runtime_need(new):
+        yield f"It needs {need.name} or later ({need.source}). Your applications and its other requirements were not checked."
+    else:
+        yield NOT_CHECKED
 
 
 def _warn_of_mixed_nodes(scheduled: ScheduledStep) -> Iterator[str]:

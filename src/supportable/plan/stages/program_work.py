@@ -42,9 +42,10 @@ from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.products.applications import PROGRAM_FIELDS, name_application, read_application
-from supportable.products.catalogue import find_listed_program
+from supportable.products.catalogue import find_listed_program, find_listed_release
 from supportable.products.ends import Machine
 from supportable.products.main_application import make_main
+from supportable.products.requirements import RuntimeNeed
 from supportable.products.standings import Standing
 from supportable.products.targets import choose_release, choose_role
 from supportable.upgrades.releases import is_later
@@ -73,6 +74,20 @@ class ProgramWork(NamedTuple):
     offers: tuple[Offer, ...] = ()
 
 
+class Demand(NamedTuple):
+    """What a server's new release needs of its runtime, and when it comes."""
+
+    server: Program
+    need: RuntimeNeed
+    position: int
+    due: Due
+
+    def is_met_by(self, name: str | None) -> bool:
+        """Return whether a name is that of a release which will do."""
+        release = find_listed_release(name, is_software=True) if name else None
+        return release is not None and self.need.is_met_by(release)
+
+
 class _Need(NamedTuple):
     """When a program must change, and the sentences that say why."""
 
@@ -90,10 +105,10 @@ class ProgramPlanner:
         self.states = [start, *(part.result for part in parts)]
         """The system at each position, without its programs."""
 
-    def list_work(self, program: Program, limits: Limits) -> Iterator[ProgramWork]:
+    def list_work(self, program: Program, limits: Limits, demands: Sequence[Demand] = ()) -> Iterator[ProgramWork]:
         """Yield the work for a program, each as late as its deadline and the main plan allow."""
         if not read_application(program.full_name):
-            yield from self._list_work_by_dates(program, limits)
+            yield from self._list_work_by_dates(program, limits, demands)
             return
         waiting: _Need | None = None  # A need that no release meets on the operating systems so far.
         for position, state in enumerate(self.states):
@@ -110,7 +125,7 @@ class ProgramPlanner:
                 yield from work
                 program, waiting = follow_steps(program, (step for entry in work for step in entry.steps)), None
 
-    def _list_work_by_dates(self, program: Program, limits: Limits) -> Iterator[ProgramWork]:
+    def _list_work_by_dates(self, program: Program, limits: Limits, demands: Sequence[Demand]) -> Iterator[ProgramWork]:
         """Yield the upgrades of a program without rules. On new machines it is installed in its target, even if it could wait."""
         system_due: Due = Now()  # When the operating system of this position arrives.
         for position in range(0 if limits.keep else len(self.states)):
@@ -119,6 +134,16 @@ class ProgramPlanner:
                 system_due = previous.due
             target = self._choose_target(program, position, limits)
             need = target and self._find_need_by_dates(program, position, limits)
+            demand = next((one for one in demands if one.position == position and not one.is_met_by(program.full_name)), None)
+            if demand and not demand.is_met_by(target):
+                # Debian 12 has no package of Java 21, so any build will do.
+                target = self._choose_target(Program(demand.need.name, program.source), position, limits) or demand.need.name
+            if demand and demand.is_met_by(target):
+                due = min(need.due, demand.due, key=due_order) if need else demand.due
+                reasons = need.reasons[:1] if need else ()  # The others say that it may wait.
+                need = _Need(
+                    due, (*reasons, f"{demand.server.name} needs {demand.need.name} or later. Keep the old one while it is in use.")
+                )
             if not target or not need:
                 continue
             if due_order(need.due) < due_order(system_due):

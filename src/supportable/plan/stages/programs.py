@@ -30,7 +30,8 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
 from supportable.plan.search.steps import Plan, Solution
 from supportable.plan.stages.program_phases import interleave, join_by_day, split_phase
-from supportable.plan.stages.program_work import PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
+from supportable.plan.stages.program_work import Demand, PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
+from supportable.plan.stages.runtime_work import list_with_runtimes_first
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import answer_with_warnings
 from supportable.policy.engine.topics import with_unused
@@ -117,16 +118,19 @@ def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evalua
 
 def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limits) -> tuple[list[ProgramWork], list[EndedTarget]]:
     """Return the work for all programs, and the `--want` values for them that it does not meet."""
-    work: list[ProgramWork] = []
-    missed_targets: list[EndedTarget] = []
-    for program, names in _list_programs(evaluator).items():
-        upgraded = program
-        own_limits = _find_limits(limits, program, evaluator.deployment)
-        for entry in planner.list_work(program, own_limits):
-            upgraded = follow_steps(upgraded, entry.steps)
+    names_of = _list_programs(evaluator)
+    limits_of = {program: _find_limits(limits, program, evaluator.deployment) for program in names_of}
+
+    def list_work(program: Program, demands: Sequence[Demand]) -> Iterator[ProgramWork]:
+        names = names_of[program]
+        for entry in planner.list_work(program, limits_of[program], demands):
             steps = tuple(step._replace(program=step.program and step.program._replace(other_names=names)) for step in entry.steps)
-            work.append(entry._replace(steps=steps))
-        if not is_as_wanted(upgraded, own_limits):
+            yield entry._replace(steps=steps)
+
+    work = list_with_runtimes_first(names_of, list_work, evaluator.deployment)
+    missed_targets: list[EndedTarget] = []
+    for program, own_limits in limits_of.items():
+        if not is_as_wanted(follow_steps(program, (step for entry in work for step in entry.steps)), own_limits):
             product = name_product(program.full_name)
             wanted = Program(str(limits.want[product][-1]), program.source)
             texts = (problem.text for problem in planner.list_problems(wanted, planner.states[-1]))

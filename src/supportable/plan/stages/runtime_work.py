@@ -1,0 +1,42 @@
+"""Upgrades a runtime before the server that needs it: Temurin 8 has not ended, but Tomcat 11 does not start on it."""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+
+from supportable.answer.programs.runtimes import list_old_runtimes
+from supportable.facts.deployment import Deployment
+from supportable.facts.programs import Program
+from supportable.plan.schedule.due import due_order
+from supportable.plan.schedule.scheduled_step import follow_steps
+from supportable.plan.stages.program_work import Demand, ProgramWork
+from supportable.products.catalogue import find_listed_program
+from supportable.products.requirements import find_runtime_need
+
+type ListWork = Callable[[Program, Sequence[Demand]], Iterator[ProgramWork]]
+
+
+def list_with_runtimes_first(names_of: Mapping[Program, frozenset[str]], list_work: ListWork, system: Deployment) -> list[ProgramWork]:
+    """Return the work for the programs, which have these names in the input. On one day, that for a runtime stands first."""
+    work = {program: list(list_work(program, ())) for program in names_of}
+    demands_on: dict[Program, list[Demand]] = {}
+    for demand in sorted(_list_demands([entry for entries in work.values() for entry in entries]), key=lambda one: due_order(one.due)):
+        too_old = list(list_old_runtimes(demand.need, demand.server, system))
+        old_names = {program.full_name for program in system.programs if find_listed_program(program) in too_old}
+        for runtime in (program for program, names in names_of.items() if names & old_names):
+            demands_on.setdefault(runtime, []).append(demand)
+    first = [entry for runtime, demands in demands_on.items() for entry in list_work(runtime, demands)]
+    steps = [step for entry in first for step in entry.steps]
+    upgraded = system.with_programs(follow_steps(program, steps) for program in system.programs)
+    for program, entries in work.items():
+        # With `--keep Temurin`, Tomcat gets no release that cannot start.
+        can_run = not any(any(list_old_runtimes(demand.need, demand.server, upgraded)) for demand in _list_demands(entries))
+        if can_run and program not in demands_on:
+            first += entries
+    return first
+
+
+def _list_demands(work: Sequence[ProgramWork]) -> Iterator[Demand]:
+    for entry in work:
+        for server in (step.program.new for step in entry.steps if step.program):
+            release = find_listed_program(server)
+            if need := release and find_runtime_need(release):
+                yield Demand(server, need, entry.position, entry.due)
