@@ -8,7 +8,7 @@ A stated fact takes precedence over a derived one. Verdicts use only facts that 
 answer. `add_derived_facts` is the entry point. `whole` holds the deployment's own facts, and `nodes` those of each node.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import reduce
 from operator import or_
 from typing import NamedTuple
@@ -18,10 +18,10 @@ from supportable.facts.builds import VERSION, BuildLookup, build_numbers
 from supportable.facts.catalogue import BUILT_IN, per_catalogue
 from supportable.facts.conditions import Condition, Is, Present
 from supportable.facts.fact import ABSENT, DISAGREE, Absence, Absent, Fact, Known, Source, Unknown, Value
-from supportable.facts.field_names import IN_PROGRESS, ROLLING_UPGRADE
+from supportable.facts.field_names import IN_PROGRESS, NODE_LEVEL_FIELDS, ROLLING_UPGRADE
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX, TOPICS
 from supportable.facts.node_releases import NODES_AGREE, add_agreed_levels
-from supportable.facts.rolling_upgrades import follows_nodes, list_differing_layers, name_layers
+from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, follows_nodes, list_differing_layers, name_layers
 from supportable.facts.rule_index import RuleIndex
 from supportable.facts.shared_names import displaced_names
 from supportable.facts.topic_fields import Facts
@@ -110,11 +110,16 @@ def _link(topic: str, source: str) -> DerivationRule:
     return DerivationRule(topic, True, ((source, Is(source, (True,))),), topic_fields.BY_TOPIC, usual=False, value_of=None, rank=0)
 
 
+def _list_certain_rules() -> list[DerivationRule]:
+    """Return the rules that count without usual values."""
+    return [*(rule for rule in derivation_rules() if not rule.usual), *_list_signs_of_layers()]
+
+
 @per_catalogue
-def _list_rules_with_inputs() -> list[tuple[DerivationRule, frozenset[str]]]:
-    """Return the rules that hold by definition, each with the fields that it tests."""
-    certain = [rule for rule in derivation_rules() if not rule.usual]
-    return [(rule, frozenset(field for field, _ in rule.when)) for rule in certain]
+def _list_inputs_of_fields() -> list[tuple[str, set[str]]]:
+    """Return each way in which a field follows by definition: the field, and those that it needs."""
+    by_rules = [(rule.field, set(dict(rule.when))) for rule in _list_certain_rules()]
+    return [*by_rules, *((field, {node_field}) for field, node_field in NODE_LEVEL_FIELDS.items())]
 
 
 def _is_in_use(rule: DerivationRule, usual: bool) -> bool:
@@ -126,37 +131,42 @@ def _is_in_use(rule: DerivationRule, usual: bool) -> bool:
 
 def topics_from(fields: Iterable[str]) -> list[str]:
     """Return the topics among these fields, and those that may follow from their values."""
+    return sorted(fields_from(fields) & TOPICS.keys())
+
+
+def fields_from(fields: Iterable[str]) -> set[str]:
+    """Return these fields, and those that may follow by definition from their values."""
     present = set(fields)
     present.update([displaced for name, displaced in displaced_names().items() if name in present & TOPICS.keys()])
     for field in [name for name in present if name in topic_fields.topic_definitions()]:
         present.update(setting.field for setting in topic_fields.topic_definitions()[field].values_if_used)
-    to_fixed_point(lambda rule: rule.field not in present, present)
-    return sorted(present & TOPICS.keys())
+    while following := {field for field, inputs in _list_inputs_of_fields() if field not in present and inputs <= present}:
+        present |= following
+    return present
 
 
-def to_fixed_point(apply: Callable[[DerivationRule], bool], present: set[str]) -> bool:
-    """Apply the rules repeatedly until nothing changes; return whether anything was added.
+@per_catalogue
+def list_fields_used() -> frozenset[str]:
+    """Return the fields that `add_derived_facts` reads or changes without usual values, except `list_tested_texts`."""
+    fields = {ROLLING_UPGRADE, VERSION, IS_HOST.field, *NODE_LEVEL_FIELDS}
+    fields.update(*FIELDS_OF_LAYER.values(), (test.field for clash in CLASHES for test in clash))
+    for definition in topic_fields.topic_definitions().values():
+        fields.add(definition.topic)
+        fields.update(setting.field for settings in (definition.sets, *definition.cases) for setting in settings)
+    for rule in _list_certain_rules():
+        fields.add(rule.field)
+        fields.update(field for field, _ in rule.when if FIELDS[field].kind != "text" or field == rule.value_of)
+    return frozenset(fields)
 
-    `apply` returns whether a rule added a fact. `present` holds the fields that have a value, which lets most rules be skipped.
-    The fields of the added facts are added to it.
-    """
-    entries = _list_rules_with_inputs()
-    step = 0  # Counts the turns of all rules, through all rounds.
-    added_at: dict[str, int] = {}  # The step at which each field last got a value.
-    again = True
-    while again:
-        again = False
-        for rule, inputs in entries:
-            step += 1
-            if not inputs <= present:
-                continue
-            # After the first round a rule is tried only if one of its inputs was added since its last turn.
-            last_turn = step - len(entries)
-            is_due = last_turn <= 0 or any(added_at.get(field, 0) >= last_turn for field in inputs)
-            if is_due and apply(rule):
-                present.add(rule.field)
-                added_at[rule.field], again = step, True
-    return bool(added_at)
+
+@per_catalogue
+def list_tested_texts() -> Mapping[str, Sequence[DerivationRule]]:
+    """Return the fields of free text that rules only test or measure, such as the cluster's name, each with those rules."""
+    by_field: dict[str, list[DerivationRule]] = {}
+    for rule in _list_certain_rules():
+        for field in dict(rule.when).keys() - list_fields_used():
+            by_field.setdefault(field, []).append(rule)
+    return by_field
 
 
 @per_catalogue
@@ -183,7 +193,7 @@ def add_derived_facts(whole: Facts, nodes: Sequence[Facts], *, usual: bool = Fal
     return changed
 
 
-def list_signs_of_layers() -> list[DerivationRule]:
+def _list_signs_of_layers() -> list[DerivationRule]:
     """Return the rules by which `cluster.rolling_upgrade: true` names what is upgraded although the nodes' versions are equal."""
     in_progress = (ROLLING_UPGRADE, Is(ROLLING_UPGRADE, (IN_PROGRESS,)))
     return [rule for rule in rules_by_field().get(ROLLING_UPGRADE, ()) if in_progress in rule.when]
@@ -192,7 +202,7 @@ def list_signs_of_layers() -> list[DerivationRule]:
 def _list_upgraded_layers(whole: Facts, nodes: Sequence[Facts]) -> Iterator[object]:
     """Yield what a rolling upgrade is changing: a layer is the operating system or the application."""
     yield from list_differing_layers(_known_values(whole), [_known_values(node) for node in nodes])
-    for rule in list_signs_of_layers():
+    for rule in _list_signs_of_layers():
         signs = [(field, test) for field, test in rule.when if field != ROLLING_UPGRADE]
         if all(any(topic_fields.meets(facts, field, test) for facts in (whole, *nodes)) for field, test in signs):
             yield rule.value

@@ -17,7 +17,7 @@ FIELDS_OF_LAYER = {
     field_names.WORKLOAD_LAYER: (*field_names.NODE_LEVEL_FIELDS.values(), NODE_BUILD),
 }
 """The fields of a node that an upgrade of each layer changes, the coarsest first."""
-UNSPECIFIC_UPGRADES = (field_names.IN_PROGRESS, field_names.BOTH_LAYERS)
+_UNSPECIFIC_UPGRADES = (field_names.IN_PROGRESS, field_names.BOTH_LAYERS)
 """The values that do not single out a layer."""
 _BY_THE_NODES = "`true` stands for what differs between the nodes"
 """The reason recorded with the value. Stored deployments are matched against it, so it must not change."""
@@ -56,7 +56,7 @@ def value_for_layers(layers: Iterable[object]) -> str:
 
 def follows_nodes(fact: Fact | None) -> bool:
     """Return whether an upgrade was stated without its layer."""
-    return isinstance(fact, Known) and (fact.value in UNSPECIFIC_UPGRADES or _has_reason(fact))
+    return isinstance(fact, Known) and (fact.value in _UNSPECIFIC_UPGRADES or _has_reason(fact))
 
 
 def _has_reason(fact: Known) -> bool:

@@ -1,4 +1,4 @@
-"""Deriving facts for a fleet, a column at a time, gives the same result as for one deployment."""
+"""Deriving facts for a fleet, once for each kind of row, gives the same result as for one deployment."""
 
 from functools import cache
 from itertools import product
@@ -8,6 +8,7 @@ import pyarrow as pa
 import pytest
 
 from arrow_tables import row_of
+from supportable.facts import derived
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, derive, item_of, values_of
 from supportable.facts.derived import CLASHES, derivation_rules
 from supportable.facts.fact import Absent, Known
@@ -89,9 +90,9 @@ def test_builds_give_a_row_the_updates_of_a_single_deployment():
 
     found = with_derived(batch)
 
-    derived = [derive(deployment).values for deployment in fleet]
+    expected = [derive(deployment).values for deployment in fleet]
     for field, default in (("workload.service_pack", None), ("workload.cumulative_update", None), ("uses.preview-build", False)):
-        assert found.column(field).to_pylist() == [values.get(field, default) for values in derived]
+        assert found.column(field).to_pylist() == [values.get(field, default) for values in expected]
 
 
 def test_agreeing_nodes_give_the_release_of_a_row():
@@ -164,3 +165,22 @@ def test_two_numbers_give_a_row_the_quotient_of_a_single_deployment():
     found = with_derived(batch).column("uses.watchdog-timeout-ratio").to_pylist()
 
     assert found == [derive(deployment).values.get("uses.watchdog-timeout-ratio") for deployment in fleet] == [2, None, 1, 0, None, None]
+
+
+def test_names_domains_and_programs_cost_no_further_derivation(monkeypatch):
+    """Only a domain that a rule names, and a topic in doubt, set a row apart. Each row keeps its own texts."""
+    calls = []
+    add_derived_facts = derived.add_derived_facts
+    monkeypatch.setattr(derived, "add_derived_facts", lambda *facts, **options: calls.append(add_derived_facts(*facts, **options)))
+    domains = [*(f"d{number}.example" for number in range(20)), "WORKGROUP"]
+    rows = [
+        {"key": domain, "cluster.name": domain[:3], "|doubts": f"program:{domain}", "nodes": [{"nodes.domain": domain}] * (1 + number % 3)}
+        for number, domain in enumerate(domains)
+    ]
+    rows[0]["|doubts"] += " uses.vm-snapshots"
+
+    found = with_derived(pa.RecordBatch.from_pylist(rows), ["uses.vm-snapshots"]).to_pylist()
+
+    assert len(calls) == 3
+    assert [row["uses.vm-snapshots"] for row in found] == [None, *[False] * 20]
+    assert [row["nodes"][-1]["nodes.domain"] for row in found] == domains

@@ -17,11 +17,10 @@ from numpy.typing import NDArray
 
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, LISTINGS
+from supportable.fleet.engines.arrow import type_of_field
 from supportable.fleet.engines.codes import read_flags
 from supportable.fleet.engines.listings import unpack_items
 from supportable.fleet.rows.normal_form import KEY, absent_column, complete_column
-
-_TYPES = {"integer": pa.int64(), "boolean": pa.bool_()}
 
 
 class _Listing:
@@ -115,7 +114,7 @@ def _fill(columns: dict[str, Any], field: str, value: Value | Absence, count: in
     if value is ABSENT:
         columns[absent_column(field)] = pa.array(unknown | read_flags(columns, absent_column(field), count))
         return
-    kind = _TYPES.get(FIELDS[field].kind, pa.string())
+    kind = type_of_field(field)
     array = columns.get(field)
     array = pa.nulls(count, kind) if array is None else array.cast(kind)
     columns[field] = pc.if_else(pa.array(unknown), pa.scalar(value, kind), array)

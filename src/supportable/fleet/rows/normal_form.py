@@ -235,7 +235,7 @@ def deployment_of_row(row: Mapping[str, Any], source: Source | None = None) -> D
         # Items with the same name stay separate, because the row determines how many there are.
         row_items = tuple(_read_item(item, number, sources) for number, item in enumerate(items or ()))
         listings[name] = Listing(items=row_items, complete=True, reason="", sources=sources) if complete else Listing(row_items)
-    facts = _read_facts(row, sources, of_item=False)
+    facts = read_facts(row, sources, of_item=False)
     return mark_namesakes(deployment_of(str(row[KEY]), facts, listings))
 
 
@@ -321,7 +321,7 @@ def _warn_of_releases(deployment: Deployment, warning: str, source: Source) -> I
 
 
 def _read_item(item: Mapping[str, Any], number: int, sources: tuple[Source, ...]) -> Item:
-    facts = _read_facts(item, sources, of_item=True)
+    facts = read_facts(item, sources, of_item=True)
     return item_of(str(item.get("name") or placeholder_name(number + 1)), facts)
 
 
@@ -333,7 +333,8 @@ def _list_fields_in(columns: tuple[str, ...], *, of_item: bool) -> list[tuple[st
     return [(field, absent_column(field)) for field in fields if (FIELDS[field].listing is not None) == of_item]
 
 
-def _read_facts(row: Mapping[str, Any], sources: tuple[Source, ...], *, of_item: bool) -> dict[str, Fact]:
+def read_facts(row: Mapping[str, Any], sources: tuple[Source, ...], *, of_item: bool) -> dict[str, Fact]:
+    """Return the facts in the cells of a row, or of one of its items."""
     facts: dict[str, Fact] = {}
     for name, absent in _list_fields_in(tuple(row), of_item=of_item):
         value: Value | None = row.get(name)
