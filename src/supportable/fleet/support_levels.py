@@ -30,7 +30,7 @@ _GROUPING_FIELDS = ("workload.product", "workload.release")
 class LevelCounter:
     """Judges the batches of a fleet for all issuers, and writes the table of levels to `writer` if there is one.
 
-    Building the lookup tables costs more than answering a small fleet. So unless the levels `are_requested`, the batches of a small fleet
+    Compiling all vendors' rules costs more than answering a small fleet. So unless the levels `are_requested`, the batches of a small fleet
     wait until `summarise` is called. With `searching`, undecided rows are kept, to find the missing facts that would decide them.
     """
 

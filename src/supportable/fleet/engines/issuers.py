@@ -41,7 +41,7 @@ EngineMaker = Callable[[snapshots.MomentTables], Engine]
 
 
 def make_table_engine(moment_tables: snapshots.MomentTables) -> Engine:
-    """Return the engine of class codes and lookup tables."""
+    """Return the engine that evaluates whole columns."""
     return moment_tables.tables.masks
 
 
@@ -73,7 +73,7 @@ class IssuerJudge:
     ) -> None:
         """`groups` are columns by whose values the rows are also counted. Undecided rows are stored only if `searching` is set.
 
-        `moment_tables` are the lookup tables of the packs, if they are compiled already.
+        `moment_tables` are the tables of the packs, if they are compiled already.
         """
         self.searching = searching
         self.issuer = issuer
