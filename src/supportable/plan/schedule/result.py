@@ -49,8 +49,9 @@ def deployment_after(deployment: Deployment, planner: Planner, choice: Choice, s
     outdated = [*reset, *of_old_releases, *space.fact_refs_of([*_causes_of_topics(chosen_fields, space), *quotients_of(chosen_fields)])]
 
     before = result = fill_missing_nodes(deployment).deployment
-    for field, owner in outdated:
-        result = result.without([field], on=None if owner is None else [owner])
+    for owner in dict.fromkeys(owner for _, owner in outdated):
+        fields = {field for field, its_owner in outdated if its_owner == owner}
+        result = result.without(fields, on=None if owner is None else [owner])
     result = with_chosen_values(result, chosen)
     result = derive_again(result, newer=chosen_fields, before=before)
     result = _keep_cluster_software(result, before)

@@ -30,7 +30,7 @@ from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.model.successors import on_successor, with_newest_software
 from supportable.plan.search import assumed_facts
-from supportable.plan.search.excused_requirements import find_unknown_and_lifted, needs_more_nodes, reads_reset_fact
+from supportable.plan.search.excused_requirements import find_unknown_and_lifted, reads_reset_fact
 from supportable.plan.search.requirements import Requirement, RequirementSet
 from supportable.plan.search.search_facts import SearchExceptions
 from supportable.policy.engine.clauses import Clause
@@ -199,9 +199,7 @@ def build_search_exceptions(baseline: Baseline, requirement_set: RequirementSet)
     failed_ids = {failure.outcome.clause.id for failure in baseline.failures if not failure.bought}
     if not baseline.assessment.stated.node_list.complete:
         # The number of nodes is only a guess, which is no reason to give up a replica or a feature.
-        for requirement in requirement_set.requirements:
-            if requirement.clause.id not in failed_ids and needs_more_nodes(requirement):
-                lifted.append(requirement.number)
+        lifted += [requirement.number for requirement in requirement_set.needing_more_nodes if requirement.clause.id not in failed_ids]
     may_stay_unknown = _find_allowed_unknowns(baseline, requirement_set, unknown, successor_exceptions.may_stay_unknown)
     # A failure may evaluate to unknown, if it occurs with every value of a missing fact. It must be resolved all the same.
     hidden_failures = [requirement for requirement in unknown if requirement.clause.id in failed_ids]

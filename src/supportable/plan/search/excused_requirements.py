@@ -8,7 +8,6 @@ from supportable.answer.assuming.defaults import is_assumed
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problems.failures import make_failures
-from supportable.facts.conditions import Count, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_MINOR_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.model.future_rules import day_of
@@ -49,13 +48,6 @@ def find_unknown_and_lifted(
         # The assumed minor release is the lowest that another rule accepts. It stands in for a current one, so it needs no update.
         lifted += [number for number, outcome in failed.items() if outcome.is_about_minor_updates]
     return unknown, lifted
-
-
-def needs_more_nodes(requirement: Requirement) -> bool:
-    """Whether a requirement asks for more than two nodes."""
-    parts = walk(requirement.clause.requires or requirement.clause.applies)
-    node_counts = [part for part in parts if isinstance(part, Count) and part.listing == "nodes"]
-    return any(count.operator == "at_least" and count.bound > 2 for count in node_counts)
 
 
 def reads_reset_fact(requirement: Requirement) -> bool:

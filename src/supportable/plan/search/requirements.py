@@ -6,12 +6,13 @@ The index does not depend on a deployment, so the plans of a fleet share it.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
 from typing import NamedTuple
 
 from supportable.errors import Place
 from supportable.facts.builds import VERSION
 from supportable.facts.catalogue import per_catalogue
-from supportable.facts.conditions import Always, Condition, Is, Not, Order, Present, Same, conjuncts, holds, parts_of, walk
+from supportable.facts.conditions import Always, Condition, Count, Is, Not, Order, Present, Same, conjuncts, holds, parts_of, walk
 from supportable.facts.fact import ABSENT, Absence, Value
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.truth import UNKNOWN
@@ -62,6 +63,12 @@ def may_be_silent(requirement: Requirement) -> bool:
     if any(matrix.unlisted is UNKNOWN for matrix in requirement.pack.matrices if matrix.id in tables):
         return True
     return any(Always(UNKNOWN) in walk(condition) for condition in (clause.applies, clause.requires) if condition is not None)
+
+
+def _needs_more_nodes(requirement: Requirement) -> bool:
+    parts = walk(requirement.clause.requires or requirement.clause.applies)
+    node_counts = [part for part in parts if isinstance(part, Count) and part.listing == "nodes"]
+    return any(count.operator == "at_least" and count.bound > 2 for count in node_counts)
 
 
 class _FieldTests:
@@ -184,6 +191,11 @@ class RequirementSet:
         for field, atoms in tests.atoms.items():
             self._atoms.setdefault(field, {}).update(atoms)
         self.compared.update(tests.compared)
+
+    @cached_property
+    def needing_more_nodes(self) -> tuple[Requirement, ...]:
+        """The requirements that ask for more than two nodes."""
+        return tuple(filter(_needs_more_nodes, self.requirements))
 
     @property
     def fields(self) -> tuple[str, ...]:

@@ -67,7 +67,7 @@ def interleave(parts: Sequence[Phase], work: list[ProgramWork], states: list[Dep
             state = check(main)
             yield Phase(program_work.due, tuple(steps), state.answer, choice={}, result=state.deployment, expires=None)
         if position < len(parts):
-            part = parts[position]
+            part = parts[position]._replace(instead=()) if evaluator.is_brief else parts[position]  # A fleet shows no alternatives.
             running = tuple(part.result.with_programs(list_programs()).list_running_programs())
             instead, rebuilding = check_again(part.instead, running), check_again(part.rebuilding, running)
             # What goes to the new machines is installed there before the cutover.
