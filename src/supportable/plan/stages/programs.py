@@ -54,12 +54,12 @@ def plan_with_programs(
     in_effect = with_unused(whole_system, shared.topics) if among_many else whole_system
     evaluator = shared.evaluator_on(shared.question.as_of, in_effect, involved=shared.issuers, brief=among_many)
     evaluator.documents = shared.question.documents
-    before = evaluator.answer_for(in_effect, before)
+    at_start = evaluator.answer_for(in_effect, before)
 
     def plan_allowing(allow: AllowedValues) -> Planned:
         main_request = request._replace(keep=main_limits.keep, allow={**main_limits.allow, **allow}, want=main_limits.want)
         main = plan_main(main_request, whole_system.with_programs(()), among_many=among_many)
-        return _add_programs(shared, plan_main, main, evaluator, before)
+        return _add_programs(shared, plan_main, main, evaluator, at_start)
 
     planned = plan_allowing({})
     if OS_RELEASE not in main_limits.fields:

@@ -10,7 +10,7 @@ from typing import Any
 
 from supportable.serve.storage import group_counts
 from supportable.serve.storage.groups import Cutoffs
-from supportable.serve.storage.selection import DEFAULT_SORT, Selection
+from supportable.serve.storage.selection import Selection
 from supportable.serve.web.calls import Call
 from supportable.serve.work.tasks import plan_selection
 
@@ -34,7 +34,7 @@ def find_packed_plans(call: Call, chosen: Selection) -> bytes | None:
 
 def _build_plan_task(call: Call, chosen: Selection) -> tuple[Hashable, Callable[[], tuple[str, bytes]]]:
     """Return the key under which the plan is cached, and the function that computes it."""
-    chosen = chosen._replace(sort=DEFAULT_SORT)  # A workbook has another order, but the same plans.
+    chosen = chosen._replace(sort=Selection().sort)  # A workbook has another order, but the same plans.
     return ("plan", *make_cache_key(call, chosen)), partial(plan_selection, call.console.folder.database, chosen, call.console.question())
 
 
