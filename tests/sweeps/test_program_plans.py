@@ -45,8 +45,10 @@ DATABASES = ("PostgreSQL 12, MySQL 5.7", "MySQL 5.7, MariaDB 10.4", "MariaDB 10.
 ON_WINDOWS = ("SQL Server 2022, SQL Server 2014", "SQL Server 2012 Express", "AD FS 2012 R2")
 OF_ANY_VENDOR = ("Java 7", "OpenJDK 7")
 
-NO_TARGET = ("Veeam Backup for Microsoft 365",)
+NO_TARGET = ("Veeam Backup for Microsoft 365", "Quarkus 4.0")
 """The products of which no later release is in support."""
+UNDECIDED = ("Quarkus 4.0 on RHEL 9",)
+"""Without a target, and it may be the distribution's package: the plan asks."""
 
 
 class Case(NamedTuple):
@@ -116,7 +118,7 @@ def test_no_program_is_left_unless_it_has_no_target(cases):
     for case in cases:
         left, is_met = list_left(case), plan(case).target_met
         if case.program.startswith(NO_TARGET):
-            if not left or is_met is not False:
+            if not left or is_met is not (None if str(case) in UNDECIDED else False):
                 faults.append(f"{case}: has no target, but leaves {left} with {is_met}")
         elif left:
             faults.append(f"{case}: leaves {left}, and the target is met: {is_met}")

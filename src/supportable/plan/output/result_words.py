@@ -24,7 +24,8 @@ def _describe_status(after: Answer, before: Answer, *, is_unchecked: bool) -> st
     apart = f"apart from {unjudged}, " if unjudged else ""
     no_problem = f"{apart}nothing is known to be wrong" if unjudged else "no known problem"
     if is_unchecked:
-        no_problem, until = f"{apart}no known end", until.replace("until", "before")
+        no_problem = f"{apart}no known end" if until else f"{apart}nothing is known to have ended"
+        until = until.replace("until", "before")
     if after.status == SUPPORTED and is_unchecked:
         return f"{no_problem}{until}{after.conditions_in_words}"
     if after.status == SUPPORTED:
