@@ -86,10 +86,11 @@ def test_its_step_precedes_a_system_on_which_it_does_not_run():
 def test_a_target_that_needs_the_new_system_is_installed_there():
     text = "os: Windows Server 2012 R2\ncluster: WSFC\nnodes: 2\napplication: file server\ndatabase: SQL Server 2012 Express\n"
 
-    move, migration = plan(text).steps
+    building, migration, cutover = plan(text).steps
 
     assert migration.title == "Migrate SQL Server 2012 Express to SQL Server 2025 Express on the new system"
-    assert "needs the new operating system" in migration.reason and not move.after and plan(text).target_met
+    assert "needs the new operating system" in migration.reason and not (building.after or migration.after)
+    assert cutover.title == "Migrate to the new cluster" and plan(text).target_met
 
 
 def test_a_step_that_joins_a_move_which_was_brought_forward_keeps_the_true_end():
@@ -99,7 +100,7 @@ def test_a_step_that_joins_a_move_which_was_brought_forward_keeps_the_true_end()
     planned = make.plan(read(text), Request(allow={"nodes.os.release": ("rhel-10",)}, reasons=False), ADVISOR.question(DAY, DAY))
 
     move = planned.advice.phases[-1]
-    assert move.steps[-1].program and (move.due.day, own_deadline(move.due).day) == ("2028-08-12", "2029-05-31")
+    assert move.steps[-2].program and (move.due.day, own_deadline(move.due).day) == ("2028-08-12", "2029-05-31")
 
 
 def test_a_problem_that_the_new_system_cures_needs_no_upgrade_before_the_end():
@@ -286,3 +287,34 @@ def test_the_tools_and_the_console_have_the_step(tmp_path):
     with console_in_process(tmp_path) as console:
         console.post("/deployments", name="a", facts=facts)
         assert "Upgrade MySQL 8.4 to MySQL 9.7" in str(console.get("/deployments/a/plan", program="MySQL 9.7"))
+
+
+LAMP = "os: CentOS 7\ncluster: none\napplication: MySQL 8.0\nsoftware: [PHP 7.4{}]\n"
+
+
+@pytest.mark.parametrize(("origin", "target"), [("", "PHP 8.3 (distribution's package)"), (" (vendor's package)", "PHP 8.6")])
+def test_a_program_is_installed_on_the_new_machine_before_the_cutover(origin, target):
+    building, installing, cutover = plan(LAMP.format(origin)).steps
+
+    assert f"before the cutover: install {target} in place of PHP 7.4" in installing.title
+    assert [step.impact for step in (building, installing, cutover)] == [*["none until the cutover"] * 2, "cutover to the new machine"]
+
+
+@pytest.mark.parametrize("form", ["text", "markdown", "html", "ics"])
+def test_a_step_says_that_only_dates_were_compared(form):
+    printed = plan(LAMP.format("")).render(form, width=1000).replace("\r\n ", "")
+
+    assert "were not checked" in printed and "No known end before" in printed and "No known problem" not in printed
+
+
+def test_a_package_ends_with_its_system_and_does_not_bring_the_move_forward():
+    text = "os: Debian 12\ncluster: none\napplication: file server\nsoftware: [PHP 8.2 (distribution's package)]\n"
+
+    assert [due for due, _ in list_work(text)] == ["2028-06-30", "2028-06-30"] and plan(text).target_met
+
+
+def test_a_kept_program_that_may_have_ended_leaves_the_plan_undecided():
+    text = "os: RHEL 9\ncluster: none\napplication: PostgreSQL 13\nsoftware: [PHP 8.0]\n"
+
+    assert "this step can wait" in plan(text).steps[1].reason and plan(text).target_met
+    assert plan(text, keep="PHP").steps and plan(text, keep="PHP").target_met is None

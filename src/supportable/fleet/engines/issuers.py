@@ -22,7 +22,7 @@ from numpy.typing import NDArray
 from supportable.fleet.comparing.snapshots import join
 from supportable.fleet.engines import snapshots
 from supportable.fleet.engines.patterns import DECIDED, NOT_STORED, DecidingFacts, UndecidedPatterns, describe_deciding_facts, item_names
-from supportable.fleet.engines.tables import ClauseMasks, TableRunner
+from supportable.fleet.engines.tables import ClauseMasks
 from supportable.fleet.rows.normal_form import KEY
 from supportable.policy.engine.compile import Compiled
 
@@ -41,8 +41,8 @@ EngineMaker = Callable[[snapshots.MomentTables], Engine]
 
 
 def make_table_engine(moment_tables: snapshots.MomentTables) -> Engine:
-    """Return the engine of class codes and lookup tables."""
-    return TableRunner(moment_tables.tables).masks
+    """Return the engine that evaluates whole columns."""
+    return moment_tables.tables.masks
 
 
 class IssuerCounts(NamedTuple):
@@ -73,7 +73,7 @@ class IssuerJudge:
     ) -> None:
         """`groups` are columns by whose values the rows are also counted. Undecided rows are stored only if `searching` is set.
 
-        `moment_tables` are the lookup tables of the packs, if they are compiled already.
+        `moment_tables` are the tables of the packs, if they are compiled already.
         """
         self.searching = searching
         self.issuer = issuer

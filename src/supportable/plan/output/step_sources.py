@@ -53,7 +53,7 @@ def find_guide(scheduled: ScheduledStep) -> str | None:
         # If a later step moves the application, only notes say how to build the cluster. The guide is that of their first instruction.
         first_instruction = make_checklist(None, scheduled.prerequisites).do[:1]
         source = next((note.source for note in scheduled.prerequisites if note.says in first_instruction), None)
-    if source is None or not source.vendor or not scheduled.changes_release:
+    if source is None or not source.vendor or not (scheduled.changes_release or scheduled.only_cuts_over):
         return None
     return printable(source.address or source.name)
 
@@ -71,7 +71,9 @@ def ask_for_confirmation(
     else:
         return None
     checked = scheduled.after or phase[-1].after
-    return f"{request} {printable(_name_vendor(scheduled, checked.answer if checked else planned.advice.before))}."
+    # A program on the new machines has no state of its own.
+    fallback = planned.advice.last if scheduled.program else planned.advice.before
+    return f"{request} {printable(_name_vendor(scheduled, checked.answer if checked else fallback))}."
 
 
 def _find_procedure(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> Procedure | None:

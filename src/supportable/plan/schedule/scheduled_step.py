@@ -4,22 +4,25 @@ The search's `PlanStep` says only which value a field gets. This record adds whe
 how, at what price, and the state after it.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from enum import Enum, auto
 from typing import NamedTuple
 
 from supportable.answer.problem import Problem
-from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE
+from supportable.facts.field_names import HYPERVISOR, NODE_WORKLOAD_RELEASE, OS_RELEASE, WORKLOAD_RELEASE
 from supportable.facts.programs import Presence, Program
 from supportable.facts.scopes import KnownValues
 from supportable.plan.model.cost_model import Price
 from supportable.plan.schedule.evaluator import CheckedState
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
-from supportable.plan.search.steps import PlanStep
+from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.policy.tables.procedures import NodeSetting, Procedure, UpgradePath, numbered_releases
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Prerequisite
 from supportable.upgrades.releases import RELEASE_SPECIFIC
+
+_CUTOVER = PlanStep(StepKind.CHANGE, "cutover", items=(), old=(), values=(True,))
+"""It changes no fact."""
 
 
 class Site(Enum):
@@ -70,6 +73,8 @@ class ProgramChange(NamedTuple):
     """Whether it is upgraded as on a single server, because the cluster is not known to run it."""
     other_names: frozenset[str] = frozenset()
     """What else the input calls the release that the program has today."""
+    has_only_dates: bool = False
+    """Whether no rule or procedure is known for it, so that the target was chosen by its end of support alone."""
 
 
 class ScheduledStep(NamedTuple):
@@ -114,6 +119,11 @@ class ScheduledStep(NamedTuple):
         return self.nodes_behind or self.step.items
 
     @property
+    def only_cuts_over(self) -> bool:
+        """Whether it moves the service to a new cluster that the steps before have set up."""
+        return self.step == _CUTOVER
+
+    @property
     def in_place(self) -> bool:
         """Whether it changes what is installed. Otherwise it is done on new servers, or a node is installed anew."""
         if self.site in (Site.NEW_CLUSTER, Site.REINSTALLED_NODES):
@@ -136,6 +146,22 @@ class ScheduledStep(NamedTuple):
         field = self.step.field
         is_release = field in (*MIGRATION_FIELDS, NODE_WORKLOAD_RELEASE, *RELEASE_SPECIFIC, HYPERVISOR)
         return is_release or bool(self.program or numbered_releases(field))
+
+
+def with_cutover_last(steps: Sequence[ScheduledStep], programs: Sequence[ScheduledStep] = ()) -> tuple[ScheduledStep, ...]:
+    """Return the steps with the cutover after all other work on a new cluster, which includes installing the `programs`.
+
+    The cutover is the migration of the application, if that comes last. Otherwise it becomes a step of its own.
+    """
+    on_new_cluster = [position for position, scheduled in enumerate(steps) if scheduled.site is Site.NEW_CLUSTER]
+    if len(on_new_cluster) + len(programs) < 2:
+        return tuple(steps)
+    end, last = on_new_cluster[-1], steps[on_new_cluster[-1]]
+    if last.only_cuts_over or last.step.field == WORKLOAD_RELEASE:
+        return (*steps[:end], *programs, *steps[end:])
+    cutover = ScheduledStep(_CUTOVER, along=(), site=Site.NEW_CLUSTER, purpose=Goal(), price=Price(), per_node=False)
+    cutover = cutover._replace(facts=last.facts, after=last.after, other_programs=last.other_programs)
+    return (*steps[:end], last._replace(after=None), *programs, cutover, *steps[end + 1 :])
 
 
 def follow_steps(program: Program, steps: Iterable[ScheduledStep]) -> Program:

@@ -4,10 +4,15 @@
 2. Systems with the same *configuration* (the facts that matter to a plan) are planned once.
 3. It collects the systems of each *line* of the page: a job, a day on which jobs are due, or an entry of a list such as "Extended support".
 4. It stores the systems of each line as a set, so that the line can link to them.
+
+It also returns the plans themselves, packed. The server keeps them with the page, and gives them to the task that writes the workbook.
 """
 
 import json
+import pickle
+import zlib
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from hashlib import sha256
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -17,7 +22,6 @@ from supportable.facts.field_names import HYPERVISOR_VERSION, NODE_FIELD_OF, OS_
 from supportable.fleet.planning.configuration_plans import ConfigurationPlan, Outcome, plan_configuration
 from supportable.fleet.planning.configurations import FactCodes
 from supportable.fleet.planning.make import CONFIGURATIONS_MAX
-from supportable.fleet.planning.results import count_outcomes
 from supportable.fleet.planning.schedule import Configuration, Job, list_work
 from supportable.fleet.planning.tasks import last_day
 from supportable.fleet.reports import plan_words
@@ -40,18 +44,9 @@ from supportable.serve.work.fleet_tasks import report_progress
 _REQUEST = Request(reasons=False)
 _NAMES_SHOWN = 5
 _VERSIONS = (OS_RELEASE, OS_MINOR_RELEASE, HYPERVISOR_VERSION, *NODE_FIELD_OF.values())
-_LISTS = {
-    "checks": "Before these changes",
-    "waiting": "Change needed now, but more information is needed to plan it",
-    "walls": "Blockers that no plan can fix",
-    "short": "Support still ends early",
-    "offers": "Extended support",
-    "asks": "More information needed",
-}
-"""The lists below the schedule: the kind of their lines, and their titles."""
 
 PageLine = tuple[str, ...]
-"""The key of a line: `("due", day)`, `("job", the hosts' release or else the day, *titles of steps)`, or a kind in `_LISTS` and a text."""
+"""The key of a line: `("due", day)`, `("job", the hosts' release or else the day, *titles of steps)`, or a list's heading and a text."""
 
 
 class SelectedSystem(NamedTuple):
@@ -98,9 +93,29 @@ def plan_members(members: Sequence[SelectedSystem], question: PolicyQuery) -> Se
     return SelectionPlans(configurations, groups, planning.until)
 
 
-def plan_selection(address: Path | str, system_filter: Selection, question: PolicyQuery) -> dict[str, str]:
-    """Return the plan as JSON for its page. Each line has the value of the filter `plan` that finds its systems."""
-    plans = plan_members(load_members(address, system_filter), question)
+def _pack_plans(plans: SelectionPlans, members: Sequence[SelectedSystem]) -> bytes:
+    ids = [[member.system.id for member in group] for group in plans.groups]
+    return zlib.compress(pickle.dumps((_digest_facts(members), plans.configurations, ids, plans.until)))
+
+
+def unpack_plans(packed: bytes, members: Sequence[SelectedSystem]) -> SelectionPlans | None:
+    """Return the plans of a page, or `None` if the systems or their facts have changed since those were made."""
+    digest, configurations, ids, until = pickle.loads(zlib.decompress(packed))  # noqa: S301 - written by our own process
+    if digest != _digest_facts(members):
+        return None
+    by_id = {member.system.id: member for member in members}
+    return SelectionPlans(configurations, [[by_id[system_id] for system_id in group] for group in ids], until)
+
+
+def _digest_facts(members: Sequence[SelectedSystem]) -> bytes:
+    facts = sorted((system.id, system.name, system.policy, system.facts, known) for system, known in members)
+    return sha256(json.dumps(facts).encode()).digest()
+
+
+def plan_selection(address: Path | str, system_filter: Selection, question: PolicyQuery) -> tuple[str, bytes]:
+    """Return the page as JSON, and the packed plans. Each line of the page has the value of the filter `plan` that finds its systems."""
+    members = load_members(address, system_filter)
+    plans = plan_members(members, question)
     work = list_work(plans.configurations)
     due = {_line_of(job): last_day(job.due) or "" for job in work}
     members_by_line: dict[PageLine, list[SelectedSystem]] = {}
@@ -114,7 +129,7 @@ def plan_selection(address: Path | str, system_filter: Selection, question: Poli
         store_sets(database, {set_id(ids): ids for ids in id_lists})
         database.commit()
     page = {**_summarise(plans.configurations, work, plans.until, standing), **_describe_sections(work, members_by_line)}
-    return {"json": json.dumps(page)}
+    return json.dumps(page), _pack_plans(plans, members)
 
 
 def load_members(address: Path | str, system_filter: Selection) -> list[SelectedSystem]:
@@ -167,23 +182,13 @@ def _lines_of(plan: ConfigurationPlan, due: Mapping[PageLine, str]) -> Iterator[
         job = _make_job_line(task.hosts.release if task.hosts else last_day(task.due), task.titles)
         yield job
         yield "due", due[job]
-    if plan.outcome is Outcome.NO_WAY:
-        yield "walls", " ".join(plan.obstacles) or "Rules that cannot be met together."
-    texts_by_section = {
-        "checks": plan.checks,
-        "waiting": plan.waiting_problems,
-        "short": plan.early_ends,
-        "offers": plan.offers,
-        "asks": plan.questions,
-    }
-    for section, texts in texts_by_section.items():
+    for section, texts in plan_words.list_entries(plan).items():
         yield from ((section, text) for text in texts)
 
 
 def _summarise(configurations: Sequence[Configuration], jobs: Sequence[Job], until: str, standing: Standing) -> dict[str, Any]:
     """Return the top of the page. `standing` has how many of the systems are in each group, such as Act now."""
-    outcomes = count_outcomes(configurations)
-    others = plan_words.describe_other_systems(outcomes.total(), outcomes)
+    others = plan_words.describe_other_systems(sum(each.deployments for each in configurations), configurations)
     return {
         "headline": standing.headline,
         "beside": [describe_urgency(standing.counts), *plan_words.describe_task_count(jobs), *others],
@@ -212,10 +217,10 @@ def _describe_sections(all_jobs: Sequence[Job], members_by_line: dict[PageLine, 
         due = last_day(jobs[0].due) or ""
         work = [describe_line(_line_of(job), steps=job.steps, why=plan_words.describe_reasons(job), **_describe_work(job)) for job in jobs]
         days.append(describe_line(("due", due), by=due, title=title, jobs=work))
-    lists: dict[str, list[dict[str, Any]]] = {title: [] for title in _LISTS.values()}
+    lists: dict[str, list[dict[str, Any]]] = {section: [] for section in plan_words.Section}
     largest_first = sorted(members_by_line, key=lambda line: -len(members_by_line[line]))
     for line in largest_first:
         kind, text, *_ = line
-        if kind in _LISTS:
-            lists[_LISTS[kind]].append(describe_line(line, text=text))
+        if kind in lists:
+            lists[kind].append(describe_line(line, text=text))
     return {"days": days, "lists": lists}
