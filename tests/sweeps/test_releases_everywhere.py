@@ -326,6 +326,16 @@ def test_hypervisors_agree(sweep, command, tmp_path):
     assert not (faults := list_faults(sweep, found)), faults
 
 
+@pytest.mark.parametrize("joint", ["; ", ", ", " + ", " with ", " "])
+@pytest.mark.parametrize("other", ["Tomcat 8.5.100", "Apache Tomcat 9.0.98", "IIS 10.0.17763", "Java 11.0.20", "Acme 9.0.98"])
+@pytest.mark.parametrize("main", ["SQL Server 2022", "PostgreSQL 17"])
+def test_a_programs_version_is_no_build_of_the_application(main, other, joint):
+    answer = ADVISOR.check({"os": "Windows Server 2022", "cluster": "none", "workload": main + joint + other}, as_of=DAY).answer
+
+    assert [row.product for row in answer.stack if main[:6] in row.product] == [main]
+    assert answer.group != "fine" or other.startswith("IIS")
+
+
 def test_a_suite_is_read_as_a_hypervisor(command, tmp_path):
     names = ("AOS 7.6", "Nutanix 7.6", "Nutanix AOS 7.6", "VCF 5.2", "vSAN 8")
     rows = [{"Server": f"s{at}", "Operating system": SYSTEMS[0], "Hypervisor": name} for at, name in enumerate(names)]

@@ -54,6 +54,8 @@ class Segmenter:
         at = 0
         while at < len(self.atoms):
             piece = self._match_longest(at)
+            if piece.kind == "build" and self._ends_with_other_program(pieces):
+                piece = piece._replace(kind="unknown")
             # Remember the product for a later number: `SQL Server version 2019`. An unknown word ends that: `RHEL Acme 9`.
             if piece.kind in ("head", "release"):
                 self.series = piece.senses
@@ -75,6 +77,15 @@ class Segmenter:
             pieces.append(piece)
             at = piece.last
         return pieces
+
+    def _ends_with_other_program(self, pieces: Sequence[Piece]) -> bool:
+        """Whether a version after these pieces is another program's. `SQL Server 2019 with Acme 9.0.98` is no SQL Server 2005."""
+        last = next((piece for piece in reversed(pieces) if piece.kind != "silent"), None)
+        if last is None:
+            return False
+        if last.kind == "unknown":
+            return not self.atoms[last.first].is_number and any(piece.kind == "release" for piece in pieces)
+        return any(meaning.fields.get("workload.product") == "other" for meaning in last.meanings)  # `Tomcat`
 
     def _find_series_after(self, name: Piece) -> tuple[Sense, ...]:
         """Return the series to which a number after this name would belong."""
