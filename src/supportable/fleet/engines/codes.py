@@ -22,6 +22,7 @@ Columns = Mapping[str, Any]
 
 
 def columns_of(batch: Any) -> dict[str, Any]:
+    """Return the columns of a batch by name."""
     return dict(zip(batch.schema.names, batch.columns, strict=True))
 
 
