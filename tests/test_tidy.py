@@ -129,6 +129,7 @@ OUTER = {
     "names": "table",
     "plan": "apply make",
     "plan/model": "dated_packs loading",
+    "plan/search": "maxsat",
     "plan/stages": "request",
     "policy": "cache load pack_copies pack_revisions packs question vocabularies",
     "policy/folders": "installed_dates pack_files pack_writing updates",

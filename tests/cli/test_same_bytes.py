@@ -47,6 +47,6 @@ def test_every_command_is_compared_or_exempt(capsys):
 
     groups = ("policy", "waiver", "case", "reproduce", "fleet")
     every = {f"{group} {name}" for group in groups for name in commands(group)} | set(commands()) - set(groups)
-    words = command_lines()
+    words = [line[line[0] == "solver" :] for line in command_lines()]
 
     assert every - {" ".join(line[: 1 + (line[0] in groups)]) for line in words} == set(ELSEWHERE)

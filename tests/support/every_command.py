@@ -74,7 +74,7 @@ check mail.yaml {THEN}: text json markdown html sarif junit
 timeline mail.yaml --document KB810986 --from 2009-01-01 --until 2012-01-01 -o levels.json -o levels.html -o levels.ics
 plan orders.yaml --as-of 2026-01-01 --known 2026-01-01 --issuer microsoft -o plan.json -o plan.md -o plan.html -o mermaid:plan.txt
 plan mail.yaml {THEN} --document KB810986 --path -o path.json -o path.html -o path.ics
-plan orders.yaml --as-of 2026-01-01 --known 2026-01-01 --issuer microsoft: json
+solver plan orders.yaml --as-of 2026-01-01 --known 2026-01-01 --issuer microsoft: json
 explain mail.yaml --why-not full {THEN} --document KB810986: text json
 explain kb810986.own-cluster-service
 explain fencing
@@ -136,6 +136,7 @@ fleet init fleet.csv
 fleet normalise fleet.csv --mapping mapping.yaml -o normal.parquet
 fleet check {FLEET} {THEN} -o rows.csv: text json html
 fleet plan {FLEET} {THEN}: text json csv
+solver fleet plan {FLEET} {THEN}: json
 fleet forecast {FLEET} {THEN} --until 2010-06-30: text json html ics
 fleet diff {FLEET} --as-of 2009-06-30..2026-01-01: text json html
 fleet explain {FLEET} mail {THEN}: text json

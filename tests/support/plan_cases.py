@@ -6,12 +6,12 @@ They are synthetic but realistic: each value is one that the clauses name for it
 from collections.abc import Iterator
 from random import Random
 
-import maxsat
 from supportable.facts.deployment import Deployment, Item, Listing, deployment_of, values_of
 from supportable.facts.fact import ABSENT, Absence, Absent, Fact, Known, Source, Unknown, Value
 from supportable.facts.fields import FIELDS
 from supportable.plan.model.chosen_values import with_chosen_values
 from supportable.plan.model.cost_model import CostModel
+from supportable.plan.search import maxsat
 from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import SearchSpace

@@ -1,4 +1,7 @@
-"""Run many command lines in one process and record their output: `python same_bytes.py LINES RESULTS`."""
+"""Run many command lines in one process and record their output: `python same_bytes.py LINES RESULTS`.
+
+A line that begins with `solver` is planned by the solver from the start, not only when the search takes too long.
+"""
 
 import contextlib
 import gc
@@ -10,14 +13,19 @@ from pathlib import Path
 
 from supportable.case import casework, entries
 from supportable.cli import main
+from supportable.plan.search import search
 from supportable.policy import packs
+
+ASKED_MAX = search.EVALUATIONS_MAX
 
 
 def run(words: list[str]) -> tuple[int, str, str]:
     """Return the exit code, stdout and stderr of one command."""
     out, err = io.StringIO(newline=""), io.StringIO(newline="")
+    solved = words[0] == "solver"
+    search.EVALUATIONS_MAX = 0 if solved else ASKED_MAX
     with contextlib.redirect_stdout(out), contextlib.redirect_stderr(err):
-        code = main(words)
+        code = main(words[solved:])
     return code, out.getvalue(), err.getvalue()
 
 

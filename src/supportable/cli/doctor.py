@@ -28,6 +28,7 @@ _EXTRAS = (
     ("spark", ("pyspark", "grpc"), "`supportable fleet check --engine spark` (`--remote` alone needs no Java)"),
     ("server", ("psycopg",), "cases in PostgreSQL: `supportable case ... --store postgresql://...`"),
     ("vectors", ("onnxruntime", "tokenizers", "numpy"), "search by meaning, with the model in SUPPORTABLE_VECTORS"),
+    ("plan", ("pysat",), "a solver that speeds up difficult cases of `supportable plan`"),
 )
 """Each optional part of the package: its name for `pip`, the modules that it needs, and what it is for."""
 

@@ -5,10 +5,12 @@ from itertools import islice
 
 import pytest
 
-import maxsat
 from plan_cases import deployment_for, faulty_copies
 from shipped import shipped_packs
 from supportable.plan.model.loading import load_model
+from supportable.plan.search import maxsat
+from supportable.plan.search.alternatives import find_equally_cheap
+from supportable.plan.search.conflicts import find_conflict
 from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Planner
 from supportable.plan.search.search_space import SearchSpace
@@ -63,3 +65,20 @@ def test_search_and_solver_find_the_same_cost_and_the_level_is_reached(full_supp
         if compared.total() >= 500 and min(compared["a plan"], compared["none"]) >= 20:
             return
     assert compared and not sweep.is_whole, f"too few were compared: {compared}"
+
+
+def test_a_planner_that_can_fall_back_proves_every_answer(full_support, model):
+    """With MaxSAT as a fallback, every cheapest plan is proven, and its core is minimal and cannot be met at a lower cost."""
+    for seed, deployment in random_deployments(full_support, model, range(0, 40, 4)):
+        space = SearchSpace(full_support, deployment, model)
+        planner = Planner(space, maxsat)
+        found = planner.cheapest()
+        assert found.proven, seed
+        assert found.cost == maxsat.cheapest(planner).cost, seed
+        core, _ = find_conflict(planner, found.cost)
+        assert maxsat.cheapest(planner, found.cost, core).choice is None, seed
+        for number in core:
+            assert maxsat.cheapest(planner, found.cost, set(core) - {number}).choice is not None, seed
+        if found.choice is not None:
+            more, _ = find_equally_cheap(planner, found, 3)
+            assert all(planner.cost(choice) == found.cost and not planner.unmet_after(choice) for choice in more), seed

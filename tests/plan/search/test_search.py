@@ -6,10 +6,10 @@ from random import Random
 
 import pytest
 
-import maxsat
 from small_plans import slots_of, space_of
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.truth import Truth
+from supportable.plan.search import maxsat
 from supportable.plan.search.alternatives import find_equally_cheap, signature_of
 from supportable.plan.search.conflicts import find_conflict
 from supportable.plan.search.lower_bounds import INFINITE_COST, PartialPlan
@@ -169,13 +169,14 @@ def test_the_core_is_a_smallest_set_that_cannot_be_met_for_less(everything):
         assert core in every.cores, seed
 
 
-def test_the_alternatives_are_all_plans_of_the_least_cost(everything):
+@pytest.mark.parametrize("way", [find_equally_cheap, maxsat.others], ids=["search", "maxsat"])
+def test_the_alternatives_are_all_plans_of_the_least_cost(everything, way):
     """The first plan and its alternatives are all the cheapest plans without unneeded work, each with distinct work."""
     for seed, every in enumerate(everything):
         if every.cheapest == INFINITE_COST:
             continue
         first = every.planner.cheapest()
-        more, all_listed = find_equally_cheap(every.planner, first, 100)
+        more, all_listed = way(every.planner, first, 100)
         work_sets = [signature_of(every.planner, choice) for choice in (first.choice, *more)]
         every_work = {signature_of(every.planner, choice) for cost, choice, left in every.choices if cost == every.cheapest and not left}
         needed = {tasks for tasks in every_work if not any(other < tasks for other in every_work)}

@@ -8,7 +8,7 @@ deployment, finds the day on which that loses support, and asks the planner for 
 it needs, and other facts count as unknown. So "no path" is certain, but a path may not exist for every real deployment.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from functools import cache, partial
 from typing import NamedTuple
 
@@ -60,13 +60,16 @@ class _DeadEnd(NamedTuple):
     blocking: tuple[Clause, ...]
 
 
-def dead_ends(packs: Sequence[Pack], day: str, model: CostModel) -> DeadEnds:
-    """Return the values of the main fields whose supported deployments have no upgrade path."""
+def dead_ends(packs: Sequence[Pack], day: str, model: CostModel, make_planner: Callable[[SearchSpace], Planner] = Planner) -> DeadEnds:
+    """Return the values of the main fields whose supported deployments have no upgrade path.
+
+    `make_planner` creates the planner; one with a solver proves more.
+    """
     requirements_on = cache(partial(_compile_requirements, packs, model, known=day))
     all_expiring = list(_find_expiring_deployments(packs, day))
     proven_dead_ends, unfinished = [], []
     for expiring in all_expiring:
-        planner = Planner(SearchSpace(requirements_on(expiring.end), expiring.deployment, model))
+        planner = make_planner(SearchSpace(requirements_on(expiring.end), expiring.deployment, model))
         solution = planner.cheapest()
         if solution.choice is not None:
             continue

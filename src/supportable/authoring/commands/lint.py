@@ -44,6 +44,7 @@ from supportable.facts.shared_names import displaced_names
 from supportable.facts.vocabulary import latest_vocabulary, use_only
 from supportable.files.yaml_checks import typo_hint
 from supportable.plan.model.loading import load_model
+from supportable.plan.schedule.target_search import make_planner
 from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack, select
 from supportable.policy.engine.compile import Compiled
@@ -116,7 +117,9 @@ def policy_lint(
 
     issuers = _group_by_issuer(linted)
     vendor_results = [_compare_documents(issuer_packs, as_of) for issuer_packs in issuers] if deep else []
-    dead_end_results = [dead_ends(issuer_packs, as_of, load_model(None, as_of)) for issuer_packs in issuers] if ends else []
+    dead_end_results = (
+        [dead_ends(issuer_packs, as_of, load_model(None, as_of), make_planner=make_planner) for issuer_packs in issuers] if ends else []
+    )
 
     results = flaws_report.LintResults(pack_results, vendor_results, dead_end_results, as_of, _check_typical_systems(linted, cache))
     report = flaws_report.render_json(results) if form == "json" else flaws_report.render(results, notes, width)

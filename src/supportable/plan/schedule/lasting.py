@@ -19,9 +19,8 @@ from supportable.plan.schedule.longest import LongestSearch, count_upgrades, fin
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.schedule.route import Route, main_fact
 from supportable.plan.schedule.target_result import TargetResult
-from supportable.plan.schedule.target_search import PLATFORMS, LongTermGoal, TargetSearch
+from supportable.plan.schedule.target_search import PLATFORMS, LongTermGoal, TargetSearch, make_planner
 from supportable.plan.search.assumed_facts import SMALL_WORK_KINDS
-from supportable.plan.search.search import Planner
 from supportable.policy.tables.procedures import host_fields
 from supportable.upgrades.releases import RELEASE_FIELD_OF, is_later, releases_for
 from supportable.upgrades.successors import is_in_support, successors_of
@@ -93,7 +92,7 @@ def _prefer_newest_updates(search: TargetSearch, plan: TargetResult) -> TargetRe
         released = [release.value for release in product.releases if release.out <= space.model.day]
         if not released or _ends_on(plan, field, released[-1]):
             continue
-        planner = Planner(space.allowing_only(field, released[-1]))
+        planner = make_planner(space.allowing_only(field, released[-1]))
         newest = plan._replace(planner=planner, found=planner.cheapest())
         if newest.exists and newest.changed_fields == plan.changed_fields:
             plan = newest

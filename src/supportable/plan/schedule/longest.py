@@ -15,9 +15,8 @@ from supportable.plan.model.future_rules import is_future_pack
 from supportable.plan.schedule.due_dates import expiry_of
 from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.target_result import Ending, TargetResult
-from supportable.plan.schedule.target_search import LongTermGoal, TargetSearch
+from supportable.plan.schedule.target_search import LongTermGoal, TargetSearch, make_planner
 from supportable.plan.search.requirements import Requirement, may_be_silent
-from supportable.plan.search.search import Planner
 from supportable.policy.tables.procedures import host_fields, numbered_releases
 from supportable.upgrades.upgrade_paths import find_upgrade_path
 
@@ -138,7 +137,7 @@ class LongestSearch(NamedTuple):
         if guests_end > day:
             # Only the hosts end on that day. The guests must last as long as before.
             goal = goal._replace(until=guests_end, ending=Ending(self._clauses_on_hosts(), day))
-        planner = Planner(self.search.space(plan.inconclusive_clauses, goal, lifted=extended))
+        planner = make_planner(self.search.space(plan.inconclusive_clauses, goal, lifted=extended))
         cheaper = TargetResult(planner, planner.cheapest(), plan.inconclusive_clauses)
         if not cheaper.exists or cheaper.cost >= plan.cost:
             return None

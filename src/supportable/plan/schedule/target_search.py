@@ -104,7 +104,7 @@ class TargetSearch:
         """Return the cheapest plan, for today alone if there is no goal. The search is repeated where a plan takes a false way out."""
 
         def solve(must_hold: Set[int] = frozenset()) -> TargetResult:
-            planner = Planner(self.space(inconclusive, goal, must_hold=must_hold))
+            planner = make_planner(self.space(inconclusive, goal, must_hold=must_hold))
             return TargetResult(planner, planner.cheapest(), inconclusive, goal.ending if goal else NOTHING_ENDS)
 
         # 1. Another design is no fix.
@@ -195,6 +195,13 @@ class TargetSearch:
             may_stay_unknown=exceptions.may_stay_unknown | _numbers_of(inconclusive, requirement_set),
             lifted=exceptions.lifted | _numbers_of(may_fail, requirement_set),
         )
+
+
+def make_planner(space: SearchSpace) -> Planner:
+    """Return a planner that falls back on the MaxSAT solver if the extra `plan` is installed."""
+    from supportable.plan.search import maxsat
+
+    return Planner(space, maxsat if maxsat.is_installed() else None)
 
 
 def _changes_design_needlessly(result: TargetResult) -> bool:

@@ -27,6 +27,8 @@ def find_equally_cheap(planner: Planner, first: SearchResult, limit: int, nodes_
     Each further plan omits some of the work of every earlier one (Reiter 1987, the hitting set tree).
     """
     assert first.choice is not None
+    if planner.solver is not None:
+        return planner.solver.others(planner, first, limit)
     first_work = signature_of(planner, first.choice)
     choice_by_work = {first_work: first.choice}
     # Each entry is a set of tasks that one more search must do without.

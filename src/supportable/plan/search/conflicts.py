@@ -40,10 +40,10 @@ def _find_irreducible_core(planner: Planner, cost: int, numbers: frozenset[int],
     unmet = numbers
     while unmet:
         numbers |= unmet
-        cheaper = planner.cheapest(cost, numbers, nodes_max, quickly=False)
+        cheaper = planner.find_any(cost, numbers, nodes_max)
         unmet = _unmet_after(planner, cheaper.choice) if cheaper.choice is not None else frozenset()
     for number in sorted(numbers):
-        result_without = planner.cheapest(cost, numbers - {number}, nodes_max // 10, quickly=False)
+        result_without = planner.find_any(cost, numbers - {number}, nodes_max // 10)
         if result_without.choice is None and result_without.proven:
             numbers -= {number}
     return tuple(sorted(numbers))
@@ -54,7 +54,7 @@ def _shrink_unmet(planner: Planner, cost: int, unmet: frozenset[int], nodes_max:
     for number in sorted(unmet):
         if number in unmet and len(unmet) > 1:
             met = frozenset(range(len(planner.space.requirement_set.requirements))) - unmet | {number}
-            cheaper = planner.cheapest(cost, met, nodes_max // 10, quickly=False).choice
+            cheaper = planner.find_any(cost, met, nodes_max // 10).choice
             if cheaper is not None:
                 unmet = _unmet_after(planner, cheaper)
     return unmet

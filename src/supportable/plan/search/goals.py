@@ -1,7 +1,7 @@
 """Translates requirements into goals: and/or trees whose leaves constrain a single fact.
 
 A fact is a field of the deployment or of one item. "Every node has RHEL 9" becomes an "and" with a leaf for each node's operating system.
-Parts that no choice can change are folded away. Logic is three-valued, so "not true" is a
+Parts that no choice can change are folded away. The search and the solver read the same trees. Logic is three-valued, so "not true" is a
 different goal from "false": an unknown fact meets the first but not the second.
 """
 

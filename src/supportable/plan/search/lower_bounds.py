@@ -46,6 +46,8 @@ class Bounds:
         self.space = space
         self._bits: dict[FactRef, int] = {}
         self._fact_refs: list[FactRef] = []
+        self.evaluations = 0
+        """The number of goals evaluated, as a measure of work done."""
 
     def fact_refs_in(self, bits: int) -> Iterable[FactRef]:
         while bits:
@@ -54,6 +56,7 @@ class Bounds:
             bits ^= lowest_bit
 
     def bound_of(self, goal: Goal, state: PartialPlan) -> LowerBound:
+        self.evaluations += 1
         if isinstance(goal, FactGoal):
             fact_ref = goal.fact_ref
             value = state.new_values.get(fact_ref)

@@ -8,7 +8,7 @@ first plan found is a cheapest one. Cheapest does not mean fewest changes.
 
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from heapq import heappop, heappush
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
@@ -21,6 +21,9 @@ from supportable.verdict.deciding import FactRef
 
 NODES_MAX = 3_000
 """The most states that one search visits."""
+
+EVALUATIONS_MAX = 500
+"""The most goal evaluations before the solver takes over, if installed. It roughly equals the solver's start-up cost."""
 
 GREED = 5
 """The weight of the heuristic in the greedy search."""
@@ -65,10 +68,15 @@ class _SearchNode(NamedTuple):
 
 
 class Planner:
-    """Runs any number of searches in one space."""
+    """Runs any number of searches in one space.
 
-    def __init__(self, space: SearchSpace) -> None:
+    `solver` is an exact solver. It takes over once a search exceeds `EVALUATIONS_MAX`, and then handles all later searches.
+    """
+
+    def __init__(self, space: SearchSpace, solver: Solver | None = None) -> None:
         self.space = space
+        self.solver = solver
+        self._solver_started = False
         self.bounds = Bounds(space)
         self.goals = GoalBuilder(space)
         base = space.deployment
@@ -91,14 +99,32 @@ class Planner:
 
         After `nodes_max` states, the result is unproven: whatever a greedy search finds if `quickly`, otherwise no choice.
         """
-        result = self._search(below, only, nodes_max, greed=1)
-        if result.proven or not quickly:
+        if self._solver_started and self.solver is not None:
+            return self.solver.cheapest(self, below, only)
+        evaluations_max = None if self.solver is None else self.bounds.evaluations + EVALUATIONS_MAX
+        result = self._search(below, only, nodes_max, greed=1, evaluations_max=evaluations_max)
+        if result.proven:
+            return result
+        if self.solver is not None:
+            self._solver_started = True
+            solver_result = self.solver.cheapest(self, below, only)
+            return solver_result._replace(states_visited=result.states_visited + solver_result.states_visited)
+        if not quickly:
             return result
         greedy_result = self._search(below, only, GREEDY_NODES_MAX, greed=GREED)
         visited = result.states_visited + greedy_result.states_visited
         return greedy_result._replace(proven=greedy_result.cost <= result.at_least, at_least=result.at_least, states_visited=visited)
 
-    def _search(self, below: int, only: Collection[int] | None, nodes_max: int, greed: int) -> SearchResult:
+    def find_any(self, below: int, only: Collection[int], nodes_max: int) -> SearchResult:
+        """Search for a choice that meets these requirements for less than `below`. It need not be the cheapest."""
+        if self._solver_started and self.solver is not None:
+            # For many nodes, the proof that nothing is cheaper can take minutes.
+            return self.solver.cheapest(self, below, only, priced=below < INFINITE_COST)
+        return self.cheapest(below, only, nodes_max, quickly=False)
+
+    def _search(
+        self, below: int, only: Collection[int] | None, nodes_max: int, greed: int, evaluations_max: int | None = None
+    ) -> SearchResult:
         """Search by cost plus `greed` times the lower bound. Only a `greed` of 1 proves the result."""
         start = _SearchNode(new_values={}, decided=frozenset(), direct_changes=(), cost=0)
         # The lowest rank comes first, then the deepest node, then the newest. A node is evaluated only when it leaves the queue.
@@ -108,7 +134,8 @@ class Planner:
             rank, _, _, node, evaluation = heappop(queue)
             if evaluation is None:
                 visited += 1
-                if visited > nodes_max:
+                is_time_for_solver = evaluations_max is not None and self.bounds.evaluations > evaluations_max
+                if visited > nodes_max or is_time_for_solver:
                     return SearchResult(choice=None, cost=INFINITE_COST, proven=False, at_least=rank, states_visited=visited)
                 evaluation = self._evaluate(node, only)
                 if evaluation is None or node.cost + evaluation.bound >= below:
@@ -338,6 +365,16 @@ class Planner:
                 break
             fact_ref = undecided
         return fact_ref
+
+
+class Solver(Protocol):
+    """An exact solver for searches that take too long. `others` works like `alternatives.find_equally_cheap`."""
+
+    def cheapest(
+        self, planner: Planner, below: int = INFINITE_COST, only: Collection[int] | None = None, *, priced: bool = True
+    ) -> SearchResult: ...
+
+    def others(self, planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Choice, ...], bool]: ...
 
 
 def select_requirements(numbers: list[int], only: Collection[int] | None) -> list[int]:

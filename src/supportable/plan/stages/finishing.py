@@ -14,8 +14,8 @@ from supportable.facts.scopes import KnownValues
 from supportable.plan.schedule.hazards import is_new_failure
 from supportable.plan.schedule.limits import admits
 from supportable.plan.schedule.scheduled_step import Site
+from supportable.plan.schedule.target_search import make_planner
 from supportable.plan.schedule.timetable import Phase, schedule_at_once
-from supportable.plan.search.search import Planner
 from supportable.plan.search.steps import build_solution
 from supportable.plan.stages.preliminary import PreliminaryWork
 from supportable.plan.stages.request import Request
@@ -76,7 +76,7 @@ def _schedule_catch_up(catch_up: CatchUp, scope: Scope) -> PreliminaryWork | Non
         is_done = field == main_field and space.current_value((field, node)) == catch_up.change[field]
         if node in (None, *catch_up.behind) and not is_done:  # `None` is the system as a whole.
             choice[field, node] = catch_up.change[field]
-    planner = Planner(space.changing(choice))
+    planner = make_planner(space.changing(choice))
     solution = build_solution(planner, choice, evaluator.packs, scope.search.constraints.issuers)
     # No step gives a rule as its reason that still fails afterwards.
     unmet = planner.unmet_after(choice)

@@ -1,4 +1,4 @@
-"""Finds the cheapest plan with the MaxSAT solver RC2 (Ignatiev, Morgado, Marques-Silva 2019). The tests compare the search with it.
+"""Finds the cheapest plan with the MaxSAT solver RC2 (Ignatiev, Morgado, Marques-Silva 2019). Results are always proven.
 
 Each fact is in exactly one state: unchanged, one of its options, or unknown. Goals are and/or trees over states. Requirements are
 encoded lazily, only once a cheapest choice violates them: a choice that is cheapest for a subset and violates no other is cheapest
@@ -10,16 +10,17 @@ The order in which variables and clauses are added decides between plans of equa
 
 from collections.abc import Collection, Iterable, Sequence
 from contextlib import closing
+from importlib.util import find_spec
 from itertools import combinations
 from typing import Any, NamedTuple
 
-from pysat.examples.rc2 import RC2
-from pysat.formula import WCNF
-
+from supportable.facts.fact import Absence, Value
 from supportable.plan.model.chosen_values import FactValue
+from supportable.plan.search.alternatives import signature_of
 from supportable.plan.search.goals import FactGoal, Goal
 from supportable.plan.search.lower_bounds import INFINITE_COST
-from supportable.plan.search.search import Planner, SearchResult, select_requirements
+from supportable.plan.search.options import CHECK_ONLY
+from supportable.plan.search.search import Choice, Planner, SearchResult, select_requirements
 from supportable.plan.search.search_space import NO_POLICY_APPLIES
 from supportable.verdict.deciding import FactRef
 
@@ -30,10 +31,15 @@ PAIRS_MAX = 6
 """Up to this many states, "at most one" is encoded pairwise."""
 
 
-def cheapest(planner: Planner, below: int = INFINITE_COST, only: Collection[int] | None = None) -> SearchResult:
-    """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts."""
+def is_installed() -> bool:
+    """Whether python-sat, from the extra `plan`, is installed."""
+    return find_spec("pysat") is not None
+
+
+def cheapest(planner: Planner, below: int = INFINITE_COST, only: Collection[int] | None = None, *, priced: bool = True) -> SearchResult:
+    """Return the cheapest choice that costs less than `below`; with `only`, no other requirement counts. Unless `priced`, all is free."""
     rounds = 0
-    with closing(_Formula(planner)) as formula:
+    with closing(_Formula(planner, priced=priced)) as formula:
         while True:
             rounds += 1
             choice = formula.cheapest()
@@ -43,6 +49,27 @@ def cheapest(planner: Planner, below: int = INFINITE_COST, only: Collection[int]
             if not unmet:
                 return SearchResult(choice=choice, cost=formula.cost, proven=True, at_least=formula.cost, states_visited=rounds)
             formula.add(unmet)
+
+
+def others(planner: Planner, first: SearchResult, limit: int) -> tuple[tuple[Choice, ...], bool]:
+    """Return up to `limit` other choices with the same cost as the first, and whether that is all of them."""
+    assert first.choice is not None
+    first_work = signature_of(planner, first.choice)
+    plans = {first_work: first.choice}
+    with closing(_Formula(planner)) as formula:
+        formula.exclude_work(first_work)
+        while len(plans) <= limit:
+            choice = formula.cheapest()
+            if choice is None or formula.cost > first.cost:
+                return tuple(plans.values())[1:], True
+            unmet = planner.unmet_after(choice)
+            if unmet:
+                formula.add(unmet)
+                continue
+            work = signature_of(planner, choice)
+            plans.setdefault(work, choice)
+            formula.exclude_work(work)
+        return tuple(plans.values())[1:], False
 
 
 class _State(NamedTuple):
@@ -55,8 +82,12 @@ class _State(NamedTuple):
 class _Formula:
     """The formula built so far, and its solver."""
 
-    def __init__(self, planner: Planner) -> None:
+    def __init__(self, planner: Planner, *, priced: bool = True) -> None:
+        # Imported here because most plans never need the solver.
+        from pysat.formula import WCNF
+
         self.planner, self.space = planner, planner.space
+        self._is_priced = priced
         self._formula: Any = WCNF()
         self._formula.append([YES])
         self._solver: Any = None
@@ -83,6 +114,8 @@ class _Formula:
         if self._solver is None and self._formula.hard == [[YES]]:
             return {}
         if self._solver is None:
+            from pysat.examples.rc2 import RC2
+
             # The solver gets the initial formula in one call, which is ten times faster than clause by clause.
             self._solver = RC2(self._formula, exhaust=True)
         model = self._solver.compute()
@@ -104,6 +137,22 @@ class _Formula:
                 goal = goals.harmless(number)
             self._encoded_requirements.add(number)
             self._add_hard_clause(self._literal(goal))
+
+    def exclude_work(self, work: Iterable[tuple[FactRef, Value | Absence]]) -> None:
+        """Exclude the choices that contain all of this work."""
+        literals = []
+        # Facts are numbered on first use and the solver breaks ties by number, so sort for a stable result.
+        for fact_ref, value in sorted(work, key=str):
+            states = self._encode_fact(fact_ref)
+            if value is CHECK_ONLY:
+                literals.append(self._takes_option[fact_ref])
+                continue
+            _unchanged, *new_states = states
+            for state in new_states:
+                if state.value == value:
+                    literals.append(state.literal)
+                    break
+        self._add_hard_clause(*(-literal for literal in literals))
 
     def _literal(self, goal: Goal) -> int:
         """Return a literal that implies the goal."""
@@ -136,7 +185,8 @@ class _Formula:
             chosen_again = [_State(self._new_variable(), option.value) for option in self.space.options(fact_ref, reset=True)]
         states = (unchanged, *direct_states, *left_unknown, *chosen_again)
         self._exactly_one([state.literal for state in states])
-        self._add_costs([(state.literal, option.cost) for state, option in zip(direct_states, options, strict=True)])
+        if self._is_priced:
+            self._add_costs([(state.literal, option.cost) for state, option in zip(direct_states, options, strict=True)])
         self._choice_by_literal.update((state.literal, (fact_ref, state.value)) for state in (*direct_states, *chosen_again))
         self._takes_option[fact_ref] = self._either([state.literal for state in direct_states])
         if resetters:
