@@ -19,8 +19,8 @@ from functools import lru_cache
 from typing import NamedTuple, Self
 
 from supportable.facts.dates import NO_DATE, add_days
-from supportable.facts.deployment import Values
 from supportable.facts.field_names import DISTRIBUTION_PACKAGES, OS_RELEASE
+from supportable.facts.scopes import KnownValues
 from supportable.products.catalogue import Product, Release, load_table, load_table_of
 from supportable.products.standings import EndOfSupport, ProgramSupport, Standing
 from supportable.products.vendor_ends import find_vendors_support, judge_cycles
@@ -52,7 +52,7 @@ class Machine(NamedTuple):
     """What the user says about all its packages."""
 
     @classmethod
-    def from_facts(cls, node: Values) -> Self:
+    def from_facts(cls, node: KnownValues) -> Self:
         system, stated = node.get(OS_RELEASE), node.get(DISTRIBUTION_PACKAGES)
         return cls(system if isinstance(system, str) else None, stated if isinstance(stated, bool) else None)
 

@@ -9,9 +9,11 @@
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from supportable.formatting.words import joined
 from supportable.products.catalogue import Release
+from supportable.products.ends import WINDOWS
 from supportable.program_dates.loading import load_requirements
-from supportable.program_dates.records import numbers_of
+from supportable.program_dates.records import numbers_of, overlaps
 
 
 class RuntimeNeed(NamedTuple):
@@ -44,8 +46,35 @@ def find_runtime_need(server: Release) -> RuntimeNeed | None:
     return RuntimeNeed(entry["runtime"], entry["at_least"][max(reached, key=numbers_of)], entry["source"]) if reached else None
 
 
+def is_installed_beside(release: Release, system: str | None) -> bool:
+    """Return whether an operating system needs its own release of this product, which must therefore stay."""
+    is_distribution = system is not None and not system.startswith(WINDOWS)
+    return is_distribution and release.product.id in load_requirements()["installed_beside"]
+
+
+def skips_unknown_path(old: Release, new: Release) -> bool:
+    """Return whether a step skips a major release, and we do not know whether the vendor allows that. A runtime is simply replaced."""
+    requirements, product = load_requirements(), new.product.id
+    is_known = product in requirements["paths"] or any(product in builds for builds in requirements["runtimes"].values())
+    return not is_known and bool(old.version) and numbers_of(new.version)[0] > numbers_of(old.version)[0] + 1
+
+
+def _describe_path(old: Release, new: Release) -> Iterator[str]:
+    path = load_requirements()["paths"].get(new.product.id)
+    start, end = numbers_of(old.version), numbers_of(new.version)
+    if path is None or overlaps(start, end):
+        return
+    if "stops" not in path:
+        yield f"{path['says']} See {path['source']}"
+    # The added 0 makes release 5 the same as 5.0.
+    elif stops := [stop for stop in path["stops"] if (*start, 0) < numbers_of(stop) < end]:
+        way = f"Upgrade through {joined(stops)} first, each on an operating system that it runs on: the data cannot skip them."
+        yield f"{way} {path['says']} See {path['source']}"
+
+
 def list_warnings(old: Release, new: Release) -> Iterator[str]:
-    """Yield what changes between two releases of a product, each with its source."""
+    """Yield the required stops and the changes between two releases of a product, each with its source."""
+    yield from _describe_path(old, new)
     for warning in load_requirements()["warnings"].get(new.product.id, ()):
         if numbers_of(old.version) < numbers_of(warning["release"]) <= numbers_of(new.version):
             yield f"{warning['says']} See {warning['source']}"

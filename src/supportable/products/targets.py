@@ -10,6 +10,7 @@
 from supportable.facts.system_roles import find_system_of_role, match_role
 from supportable.products.catalogue import Release, load_table
 from supportable.products.ends import Machine, find_support
+from supportable.products.requirements import is_installed_beside
 from supportable.products.standings import Standing
 from supportable.program_dates.records import Origin, numbers_of, order_end
 
@@ -19,7 +20,8 @@ def choose_release(release: Release, machine: Machine, day: str, *, is_new_syste
     present = find_support(release, machine, day, is_installed=is_installed)
     lasting_end = present.end if present.standing is Standing.SUPPORTED else None
     is_package = bool(present.end and present.end.system)
-    if is_package or (is_new_system and machine.find_origin(release.origin) is not Origin.VENDOR):
+    prefers_package = is_new_system or is_installed_beside(release, machine.system)
+    if is_package or (prefers_package and machine.find_origin(release.origin) is not Origin.VENDOR):
         if package := _choose_package(release, machine, outlasting=order_end(lasting_end.day) if lasting_end else day):
             return f"{package} (distribution's package)"
     if is_package and lasting_end:

@@ -22,8 +22,9 @@ def render(planned: Planned) -> str:
     for words, phase in zip(summary.phases, advice.phases, strict=True):
         if words.title:
             chart.label_next_arrow(_label(words.title))
-        for step in words.steps:
-            chart.add_next(f"step{step.label}", f"[{_label(f'Step {step.label}: {step.title}', step.consequences)}]")
+        for step, scheduled in zip(words.steps, phase.steps, strict=True):
+            unchecked = step.checklist.warnings if scheduled.program and scheduled.program.has_only_dates else ()
+            chart.add_next(f"step{step.label}", f"[{_label(f'Step {step.label}: {step.title}', step.consequences, *unchecked)}]")
         last = words.steps[-1]
         chart.add_next(f"then{last.label}", f"([{_label(last.after and capitalised(last.after))}]):::{FILLS[shown_status(phase.after)]}")
     if summary.rollout:

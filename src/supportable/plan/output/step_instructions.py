@@ -26,7 +26,7 @@ from supportable.plan.schedule.scheduled_step import Goal, ProgramChange, Schedu
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
 from supportable.products.catalogue import find_listed_program
-from supportable.products.requirements import find_runtime_need, list_warnings
+from supportable.products.requirements import find_runtime_need, list_warnings, skips_unknown_path
 from supportable.upgrades.catching_up import describe_replacing
 from supportable.upgrades.checklist import Checklist, list_needed_parts, make_checklist
 from supportable.upgrades.pairs import PairStatus
@@ -37,7 +37,9 @@ UNCONFIRMED_PAIR = "Confirm with the application's vendor that this release runs
 UNKNOWN_PAIR = "Do not start until you know that your application runs on it."
 MOVE_DATA_FIRST = "Back up first, and move the data before you remove any storage."
 NOT_CHECKED = "Only end dates are known: your applications and the requirements of the new release were not checked."
-INSTALL_AND_TEST = ("Install it, and carry over its settings.", "Test your applications on it.")
+FOLLOW_PATH = "Follow the vendor's upgrade path: releases in between may be required."
+KEEP_SYSTEMS_OWN = "Install it beside the operating system's own release, and never replace that: the system's tools need it."
+INSTALL_AND_TEST = ("Install it, and carry over its settings.", "Test your applications on it. Move its data, if any, in the cutover.")
 ONE_CUTOVER = "Prepare and test this now. Its cutover, and what follows that, belongs to the cutover of the whole system."
 ASK_ABOUT_MOVE = "If it takes new machines, get from the vendor's guide how the data and the clients move, and how to retire the old ones."
 NEVER_TOGETHER = "Never run old and new nodes together."
@@ -95,7 +97,8 @@ class StepInstructions(NamedTuple):
         """Return what a program's step must say beyond the packs, or else the programs that a cutover must not leave behind."""
         change, is_on_new_cluster = self.scheduled.program, self.scheduled.site is Site.NEW_CLUSTER
         if change and change.has_only_dates:
-            return Checklist(warnings=tuple(_warn_of_new_release(change)), do=INSTALL_AND_TEST if is_on_new_cluster else ())
+            beside = [KEEP_SYSTEMS_OWN] if self.scheduled.installs_beside else []
+            return Checklist(warnings=(*beside, *_warn_of_new_release(change)), do=INSTALL_AND_TEST if is_on_new_cluster else ())
         if change:
             return Checklist(before=(ONE_CUTOVER,) if is_on_new_cluster else ())
         programs = list(dict.fromkeys(printable(program.full_name) for program in self.scheduled.other_programs))
@@ -171,10 +174,10 @@ def _warn_of_new_release(change: ProgramChange) -> Iterator[str]:
     old, new = find_listed_program(change.old), find_listed_program(change.new)
     if old and new:
         yield from list_warnings(old, new)
+    unchecked = NOT_CHECKED
     if need := new and find_runtime_need(new):
-        yield f"It needs {need.name} or later ({need.source}). Your applications and its other requirements were not checked."
-    else:
-        yield NOT_CHECKED
+        unchecked = f"It needs {need.name} or later ({need.source}). Your applications and its other requirements were not checked."
+    yield f"{unchecked} {FOLLOW_PATH}" if old and new and skips_unknown_path(old, new) else unchecked
 
 
 def _warn_of_mixed_nodes(scheduled: ScheduledStep) -> Iterator[str]:

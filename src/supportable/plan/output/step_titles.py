@@ -16,7 +16,7 @@ from supportable.formatting.words import joined, printable
 from supportable.names.keys import label
 from supportable.plan.output.cutover import is_cutover
 from supportable.plan.output.words import fill_in_title, list_real_names, lower_first
-from supportable.plan.schedule.scheduled_step import ScheduledStep, Site
+from supportable.plan.schedule.scheduled_step import ProgramChange, ScheduledStep, Site
 from supportable.plan.search.baseline import ANOTHER_NODE
 from supportable.plan.search.steps import PlanStep
 from supportable.upgrades.releases import RELEASE_FIELD_OF, release_name
@@ -63,9 +63,8 @@ def write_title(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machin
     new_system = "the new machine" if machines.is_single else "the new cluster"
     if scheduled.only_cuts_over:
         return f"Migrate to {new_system}"
-    if scheduled.program and scheduled.program.has_only_dates and scheduled.site is Site.NEW_CLUSTER:
-        replacing = f"{scheduled.program.new.name} in place of {scheduled.program.old.full_name}"
-        return printable(f"On {new_system}, before the cutover: install {replacing}")
+    if scheduled.program and scheduled.program.has_only_dates:
+        return printable(_title_dated_program(scheduled, scheduled.program, new_system))
     if scheduled.program:
         # "Upgrade MySQL 8.0 to MySQL 8.4", "Upgrade the witness from Windows Server 2012 R2 to Windows Server 2025"
         old, new, other_machine = scheduled.program.old, scheduled.program.new, FIELDS[step.field].runs_on
@@ -92,6 +91,17 @@ def write_title(scheduled: ScheduledStep, phase: Sequence[ScheduledStep], machin
     if scheduled.nodes_behind and scheduled.in_place:  # "On n1: upgrade to SQL Server 2022"
         return f"On {joined(list_real_names(scheduled.nodes_behind)) or 'the nodes that are behind'}: {lower_first(title)}"
     return title
+
+
+def _title_dated_program(scheduled: ScheduledStep, change: ProgramChange, new_system: str) -> str:
+    old, new, is_moved = change.old.full_name, change.new.name, scheduled.site is Site.NEW_CLUSTER
+    if change.keeps_release:
+        title = f"Install {new}" if is_moved else f"Make sure that you run {new}"
+    elif scheduled.installs_beside:
+        title = f"Install {new} for the applications that use {old}"
+    else:
+        title = f"Install {new} in place of {old}" if is_moved else f"Upgrade {old} to {new}"
+    return f"On {new_system}, before the cutover: {lower_first(title)}" if is_moved else title
 
 
 def _title_new_cluster_work(

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import assert_never
 
+from supportable.facts.field_names import OS_RELEASE
 from supportable.formatting.words import printable
 from supportable.plan.model.estimates import describe_estimate
 from supportable.plan.output.cutover import place_cutover_notes
@@ -41,6 +42,7 @@ class StepWords:
         return tuple(self._describe(scheduled, phase, next(labels))._replace(is_spelled_out=is_spelled_out) for scheduled in phase)
 
     def _describe(self, scheduled: ScheduledStep, phase: Sequence[ScheduledStep], label: str) -> StepSummary:
+        result = scheduled.after.answer if scheduled.after and not _awaits_programs(scheduled, phase) else None
         # A program is software beside the main application. Its step is no part of that one's procedure, and the other way round.
         phase = [scheduled] if scheduled.program else [other for other in phase if not other.program]
         is_single_machine = scheduled.program.is_alone if scheduled.program else self._machines.is_single
@@ -58,7 +60,6 @@ class StepWords:
 
         reason, sources = _give_reason(scheduled), cite_step(scheduled, phase, minimums)
         warnings = [f"Warning: {warning}" for warning in checklist.warnings]
-        result = scheduled.after.answer if scheduled.after else None
         is_unchecked = any(row.program.name in self._unchecked_targets for row in result.stack if row.program) if result else False
         return StepSummary(
             label=label,
@@ -89,6 +90,13 @@ class StepWords:
         if scheduled.per_node and not self._machines.is_single:
             return describe_estimate(scheduled.price, per="node", may_interrupt=may_interrupt)
         return describe_estimate(scheduled.price, may_interrupt=may_interrupt)
+
+
+def _awaits_programs(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> bool:
+    """Return whether programs still follow a new operating system. Their old packages are not on it, so the step has no result."""
+    done = next(count for count, other in enumerate(phase, 1) if other is scheduled)
+    is_new_system = any(other.step.field == OS_RELEASE and other.site is Site.NODES for other in phase[:done])
+    return is_new_system and any(other.program and other.program.has_only_dates for other in phase[done:])
 
 
 def _give_reason(scheduled: ScheduledStep) -> str | None:

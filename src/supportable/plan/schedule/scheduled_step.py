@@ -17,6 +17,10 @@ from supportable.plan.schedule.evaluator import CheckedState
 from supportable.plan.schedule.migration import MIGRATION_FIELDS
 from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.policy.tables.procedures import NodeSetting, Procedure, UpgradePath, numbered_releases
+from supportable.products.catalogue import find_listed_program
+from supportable.products.ends import Machine
+from supportable.products.requirements import is_installed_beside
+from supportable.program_dates.records import Origin
 from supportable.upgrades.pairs import PairStatus
 from supportable.upgrades.parts import Prerequisite
 from supportable.upgrades.releases import RELEASE_SPECIFIC
@@ -76,6 +80,12 @@ class ProgramChange(NamedTuple):
     has_only_dates: bool = False
     """Whether no rule or procedure is known for it, so that the target was chosen by its end of support alone."""
 
+    @property
+    def keeps_release(self) -> bool:
+        """Whether only the maintainer changes, as from nginx 1.18 to the distribution's package of that."""
+        old, new = find_listed_program(self.old), find_listed_program(self.new)
+        return old is not None and new is not None and new.origin is Origin.DISTRIBUTION and old.overlaps(new)
+
 
 class ScheduledStep(NamedTuple):
     """A step with its procedure, its price and the state after it."""
@@ -129,6 +139,12 @@ class ScheduledStep(NamedTuple):
         if self.site in (Site.NEW_CLUSTER, Site.REINSTALLED_NODES):
             return False
         return self.step.field != OS_RELEASE if self.procedure is None else not self.procedure.beside
+
+    @property
+    def installs_beside(self) -> bool:
+        """Whether it brings a program of which the operating system's own release must stay, such as Python."""
+        new = find_listed_program(self.program.new) if self.program else None
+        return new is not None and is_installed_beside(new, Machine.from_facts(self.facts).system)
 
     @property
     def stops_cluster(self) -> bool:

@@ -7,6 +7,7 @@ from collections.abc import Iterator, Sequence
 
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import INFERRED, fact_for
+from supportable.facts.field_names import OS_RELEASE
 from supportable.facts.fields import FIELDS
 from supportable.facts.programs import Program
 from supportable.formatting.words import joined
@@ -74,7 +75,10 @@ def interleave(parts: Sequence[Phase], work: list[ProgramWork], states: list[Dep
             following = [step for entry in in_order if entry.position == position + 1 for step in entry.steps]
             installed = [step for step in following if step.site is Site.NEW_CLUSTER and builds_cluster(part)]
             finished += installed
-            main_steps = with_cutover_last(check_again(part.steps, running), [step._replace(after=None) for step in installed])
+            without_step = tuple(program for program in running if follow_steps(program, installed) == program)
+            main_steps = with_cutover_last(check_again(part.steps, without_step), [step._replace(after=None) for step in installed])
+            if installed:  # The alternative has no steps for these programs, so its results would be of their old releases.
+                instead = tuple(step._replace(after=None) if step.step.field == OS_RELEASE else step for step in instead)
             state = check(part.result)
             yield part._replace(steps=main_steps, instead=instead, rebuilding=rebuilding, result=state.deployment, after=state.answer)
 

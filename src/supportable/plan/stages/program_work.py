@@ -18,6 +18,7 @@ from supportable.answer.programs.judging import RuledProgram
 from supportable.answer.programs.placing import place_other_machines
 from supportable.answer.programs.sorting import sort_programs
 from supportable.answer.stack_row import StackRow
+from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import OS_PREFIX, OS_RELEASE, TOPOLOGY, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
@@ -30,14 +31,14 @@ from supportable.names import name_of
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.program_limits import is_other_instance, name_release
 from supportable.plan.schedule.advice import Advice
-from supportable.plan.schedule.due import Deadline, Due, Now, due_order, earliest
+from supportable.plan.schedule.due import Deadline, Due, Now, due_day, due_order, earliest
 from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.offers import Offer
 from supportable.plan.schedule.partial_work import new_values
 from supportable.plan.schedule.planned import Planned, is_below
 from supportable.plan.schedule.scheduled_step import Goal, ProgramChange, ScheduledStep, Site, follow_steps
-from supportable.plan.schedule.timetable import Phase
+from supportable.plan.schedule.timetable import IMMINENT_DAYS, Phase
 from supportable.plan.search.steps import PlanStep, StepKind
 from supportable.plan.stages.request import Request
 from supportable.plan.stages.shared_work import SharedWork
@@ -88,6 +89,9 @@ class Demand(NamedTuple):
         return release is not None and self.need.is_met_by(release)
 
 
+type Demands = Sequence[Demand]
+
+
 class _Need(NamedTuple):
     """When a program must change, and the sentences that say why."""
 
@@ -127,37 +131,55 @@ class ProgramPlanner:
 
     def _list_work_by_dates(self, program: Program, limits: Limits, demands: Sequence[Demand]) -> Iterator[ProgramWork]:
         """Yield the upgrades of a program without rules. On new machines it is installed in its target, even if it could wait."""
-        system_due: Due = Now()  # When the operating system of this position arrives.
         for position in range(0 if limits.keep else len(self.states)):
-            previous = self._parts[position - 1] if position else None
-            if previous and any(step.step.field == OS_RELEASE for step in previous.steps):
-                system_due = previous.due
-            target = self._choose_target(program, position, limits)
-            need = target and self._find_need_by_dates(program, position, limits)
-            demand = next((one for one in demands if one.position == position and not one.is_met_by(program.full_name)), None)
-            if demand and not demand.is_met_by(target):
-                # Debian 12 has no package of Java 21, so any build will do.
-                target = self._choose_target(Program(demand.need.name, program.source), position, limits) or demand.need.name
-            if demand and demand.is_met_by(target):
-                due = min(need.due, demand.due, key=due_order) if need else demand.due
-                reasons = need.reasons[:1] if need else ()  # The others say that it may wait.
-                need = _Need(
-                    due, (*reasons, f"{demand.server.name} needs {demand.need.name} or later. Keep the old one while it is in use.")
-                )
-            if not target or not need:
+            if self._is_stop(position):
                 continue
-            if due_order(need.due) < due_order(system_due):
-                need = _Need(system_due, (_LOST_WITH_OS,))  # Red Hat's PHP 7.4 lasts as long as RHEL 8, and RHEL 10 has none.
-            site = Site.NODES
-            if previous and builds_cluster(previous):
-                need, site = need._replace(due=previous.due), Site.NEW_CLUSTER
-            elif position < len(self._parts) and due_order(need.due) >= due_order(self._parts[position].due):
-                continue  # On the same day, the next part comes first.
-            elif self._is_new_system(position) and due_order(need.due) == due_order(system_due):
-                need = need._replace(reasons=(*need.reasons, _WITH_OS))
-            upgrade = _make_step_without_procedure(program, target, need, field=WORKLOAD_RELEASE, value=target)._replace(site=site)
-            yield ProgramWork(position, need.due, (upgrade,))
-            program = follow_steps(program, [upgrade])
+            move = self._find_move(position)
+            while work := self._plan_by_dates(program, position, limits, demands, move):
+                yield work
+                program, move = follow_steps(program, work.steps), None  # A further upgrade has its own deadline.
+
+    def _plan_by_dates(self, program: Program, position: int, limits: Limits, demands: Demands, move: Phase | None) -> ProgramWork | None:
+        """Return the next upgrade of a program without rules, if that belongs at this position or joins a `move`."""
+        system_due = self._find_system_due(position)
+        target = self._choose_target(program, position, limits)
+        need = target and self._find_need_by_dates(program, position, limits)
+        demand = next((one for one in demands if one.position == position and not one.is_met_by(program.full_name)), None)
+        if demand and not demand.is_met_by(target):
+            # Debian 12 has no package of Java 21, so any build will do.
+            target = self._choose_target(Program(demand.need.name, program.source), position, limits) or demand.need.name
+        if demand and demand.is_met_by(target):
+            due = min(need.due, demand.due, key=due_order) if need else demand.due
+            reasons = need.reasons[:1] if need else ()  # The others say that it may wait.
+            need = _Need(due, (*reasons, f"{demand.server.name} needs {demand.need.name} or later. Keep the old one while it is in use."))
+        if not target or not need or target == program.full_name:
+            return None
+        if due_order(need.due) < due_order(system_due):
+            need = _Need(system_due, (_LOST_WITH_OS,))  # Red Hat's PHP 7.4 lasts as long as RHEL 8, and RHEL 10 has none.
+        if move:
+            need = need._replace(due=move.due)
+        elif position < len(self._parts) and due_order(need.due) >= due_order(self._parts[position].due):
+            return None  # On the same day, the next part comes first.
+        elif self._is_new_system(position) and due_order(need.due) == due_order(system_due):
+            need = need._replace(reasons=(*need.reasons, _WITH_OS))
+        upgrade = _make_step_without_procedure(program, target, need, field=WORKLOAD_RELEASE, value=target)
+        site = Site.NEW_CLUSTER if move else Site.NODES
+        return ProgramWork(position, need.due, (upgrade._replace(site=site, facts=self.states[position].node_views()[0]),))
+
+    def _find_move(self, position: int) -> Phase | None:
+        """Return the part before a position, if that moves the system to new machines."""
+        return self._parts[position - 1] if position and builds_cluster(self._parts[position - 1]) else None
+
+    def _is_stop(self, position: int) -> bool:
+        """Return whether a new operating system is soon replaced in turn, so that programs wait for the next: Ubuntu 22.04 in 2027."""
+        return self._is_new_system(position) and not self._find_move(position) and self._is_replaced_soon(position)
+
+    def _find_system_due(self, position: int) -> Due:
+        """Return when the operating system of a position arrives, or the first stop on the way to it."""
+        for earlier in reversed(range(position)):
+            if _changes_system(self._parts[earlier]) and not self._is_stop(earlier):
+                return self._parts[earlier].due
+        return Now()
 
     def _find_need_by_dates(self, program: Program, position: int, limits: Limits) -> _Need | None:
         """Return why a program without rules must change. It may have ended, too, for only some of those who maintain it."""
@@ -178,13 +200,19 @@ class ProgramPlanner:
             return need
         support, doubt = doubts[0].support, next(list_doubtful_programs(doubts, state)).doubt
         reasons = [f"{support.release} {doubt.reason}."]  # "PHP 7.4 ended on 28 November 2022, unless it is Red Hat's package."
+        if support.standing is Standing.WHOSE_PACKAGE and self._is_replaced_soon(position):
+            return None  # If it is the distribution's, the next system replaces it anyway.
         if not is_new_system:
             lasting = [describe_lasting(support.release, support.other_end)] if support.other_end else []
             reasons += [*lasting, "If yours is still maintained, this step can wait."]
         return _Need(Now(), tuple(reasons))
 
+    def _is_replaced_soon(self, position: int) -> bool:
+        soon = add_days(self._evaluator.as_of, IMMINENT_DAYS)
+        return any(_changes_system(part) and due_day(part.due, today=soon) <= soon for part in self._parts[position:])
+
     def _is_new_system(self, position: int) -> bool:
-        return any(step.step.field == OS_RELEASE for part in self._parts[:position] for step in part.steps)
+        return any(map(_changes_system, self._parts[:position]))
 
     def _choose_target(self, program: Program, position: int, limits: Limits) -> str | None:
         """Return the name of the release to move to by end dates; `None` if there is none, or the program has that already."""
@@ -196,7 +224,8 @@ class ProgramPlanner:
         if release is None:
             return choose_role(program.full_name, machine)
         is_new_system, is_installed = self._is_new_system(position), program.presence is Presence.INSTALLED
-        return choose_release(release, machine, self._evaluator.as_of, is_new_system=is_new_system, is_installed=is_installed)
+        day = due_day(self._find_system_due(position), today=self._evaluator.as_of)  # A package may end before its system arrives.
+        return choose_release(release, machine, day, is_new_system=is_new_system, is_installed=is_installed)
 
     def plan_other_machines(self) -> Iterator[ProgramWork]:
         """Yield a step for each machine outside the cluster, such as a witness, whose release ends too early."""
@@ -348,6 +377,10 @@ def _take_upgrades(advice: Advice, program: Program, need: _Need, *, first_phase
         if upgrades and first_phase_only:
             break  # A further upgrade has its own deadline and position.
     return upgrades
+
+
+def _changes_system(part: Phase) -> bool:
+    return any(step.step.field == OS_RELEASE for step in part.steps)
 
 
 def builds_cluster(part: Phase) -> bool:

@@ -8,8 +8,10 @@ from collections.abc import Callable, Iterator, Sequence
 
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
+from supportable.answer.programs.judged import PROGRAM_DATES
 from supportable.answer.programs.main_instance import list_instances, with_most_urgent_instance
 from supportable.answer.programs.placing import choose_surest
+from supportable.answer.stack_row import Layer
 from supportable.answer.status import SUPPORTED
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
@@ -27,7 +29,7 @@ from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.hazards import Hazard, renumber_hazards
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.planned import Planned
-from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
+from supportable.plan.schedule.scheduled_step import ScheduledStep, Site, follow_steps
 from supportable.plan.search.steps import Plan, Solution
 from supportable.plan.stages.program_phases import interleave, join_by_day, split_phase
 from supportable.plan.stages.program_work import Demand, PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
@@ -56,20 +58,34 @@ def plan_with_programs(
     evaluator.documents = shared.question.documents
     at_start = evaluator.answer_for(in_effect, before)
 
-    def plan_allowing(allow: AllowedValues) -> Planned:
-        main_request = request._replace(keep=main_limits.keep, allow={**main_limits.allow, **allow}, want=main_limits.want)
+    def plan_allowing(allow: AllowedValues, *, rebuilds: bool = False) -> Planned:
+        allow = {**main_limits.allow, **allow}
+        main_request = request._replace(keep=main_limits.keep, allow=allow, want=main_limits.want, rebuilds=rebuilds)
         main = plan_main(main_request, whole_system.with_programs(()), among_many=among_many)
         return _add_programs(shared, plan_main, main, evaluator, at_start)
 
     planned = plan_allowing({})
     if OS_RELEASE not in main_limits.fields:
         planned = _avoid_unfit_os(planned, plan_allowing)
+    if not request.in_place and _lacks_way_in_place(planned.advice):
+        rebuilt = plan_allowing({}, rebuilds=True)
+        if not rebuilt.falls_short and any(step.builds for step in rebuilt.advice.steps):
+            planned = rebuilt
     warnings: tuple[str, ...] = ()
     if not among_many and not shared.question.documents:
         before, warnings = answer_with_warnings(shared.judge(whole_system), shared.asides)
         planned = planned._replace(advice=planned.advice._replace(before=before))
     effects = planned.limit_effects._replace(options=tuple(request.limits.fields_by_option))
     return planned._replace(warnings=warnings, limits=request.limits, limit_effects=effects)
+
+
+def _lacks_way_in_place(advice: Advice) -> bool:
+    """Return whether the way in place is unknown, breaks a program, or leads through a system that has ended, as Ubuntu 20.04."""
+    upgrades = [step for step in advice.steps if step.step.field == OS_RELEASE and step.site is Site.NODES]
+    if not upgrades or not any(step.program for step in advice.steps):
+        return False
+    rows = [row for step in upgrades if step.after for row in step.after.answer.stack if row.layer is Layer.OPERATING_SYSTEM]
+    return bool(advice.hazards) or any(step.builds for step in upgrades) or any(row.has_ended or row.ended for row in rows)
 
 
 def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[AllowedValues], Planned]) -> Planned:
@@ -204,6 +220,7 @@ def _list_hazards(steps: Sequence[ScheduledStep], main: Advice, before: Answer) 
     reported = {problem.clause for answer in (before, last) for problem in answer.findings if problem.application}
     for number, step in enumerate(steps, 1):
         for problem in step.after.answer.findings if step.after else ():
-            if problem.application and not problem.last_day and problem.clause not in reported:
+            is_end = problem.last_day or problem.clause.startswith(PROGRAM_DATES)  # Some ends have no day.
+            if problem.application and not is_end and problem.clause not in reported:
                 reported.add(problem.clause)
                 yield Hazard(number, problem)

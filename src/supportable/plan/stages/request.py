@@ -34,6 +34,8 @@ class Request(NamedTuple):
     """Also find alternatives and explain why there is no cheaper plan, which takes longer than the plan itself."""
     in_place: bool = False
     """Plan without a new cluster."""
+    rebuilds: bool = False
+    """Reach the same releases on new machines. No option sets it: the programs of a system may leave no way in place."""
     ignore_unread: bool = False
     """Plan although some typed words were not understood."""
     unread_limits: tuple[UnreadLimit, ...] = ()

@@ -70,6 +70,8 @@ def choose_targets(shared: SharedWork, scope: Scope) -> Targets:
     plan = build_plan(planner, evaluator.packs, lasting.found, first=start.missing, must_ask=must_ask, reasons=request.reasons)
     plan = with_due_update(plan, planner, evaluator, scope.until)
     plan = plan._replace(solutions=tuple(_name_allowed_updates(solution, request, planner, scope) for solution in plan.solutions))
+    if request.rebuilds:
+        route = Route(NewCluster.ALWAYS)
     targets = Targets(scope, route, today, lasting, plan)
 
     # If there is no plan, say why or what can be done anyway. A fleet's report has no room for that.

@@ -57,8 +57,55 @@ needs:
     at_least: {1.5: 6, 2: 8, 3: 17}
     source: https://endoflife.date/spring-boot  # `supportedJavaVersions`, commit d57e334d36b2
 
+# A distribution's own tools need its release of these, so another is installed beside that.
+installed_beside: [python, ruby, perl]
+
+# The vendors' upgrade paths. A step names the `stops` that it passes, and adds what the entry `says`. Without `stops`, it always says that.
+paths:
+  mongodb:
+    stops: [3.6, 4.0, 4.2, 4.4, 5.0, 6.0, 7.0, 8.0]
+    says: Raise `featureCompatibilityVersion` after each.
+    source: https://www.mongodb.com/docs/v8.3/release-notes/7.0-upgrade-standalone/  # The guide of each major release says the same.
+  elasticsearch: &elastic
+    stops: [6.8, 7.17, 8.19]
+    says: Run the Upgrade Assistant before each major upgrade.
+    source: https://www.elastic.co/docs/deploy-manage/upgrade/deployment-or-cluster/upgrade-717  # And "Upgrade Elasticsearch" of 7.17
+  kibana: *elastic
+  logstash:
+    says: No major release may be skipped.
+    source: https://elastic.co/docs/reference/logstash/upgrading-minor-versions
+  rabbitmq:
+    stops: [3.8, 3.9, 3.10, 3.11, 3.12, 3.13]
+    says: Enable all stable feature flags before each upgrade, and check which Erlang it needs.
+    source: https://github.com/rabbitmq/rabbitmq-website/blob/0806ddadac0f/docs/upgrade.md
+  gitlab:
+    says: Go through each required upgrade stop, of which a major release has several, and let the background migrations finish at each.
+    source: https://github.com/gitlabhq/gitlabhq/blob/07a952456851/doc/update/upgrade_paths.md
+  consul:
+    says: One upgrade may advance by at most two releases, such as from 1.12 to 1.14, unless HashiCorp has instructions for a longer one.
+    source: https://developer.hashicorp.com/consul/docs/upgrade/instructions
+  nextcloud:
+    says: No major release may be skipped, so upgrade to each in turn.
+    source: https://endoflife.date/nextcloud  # Commit d57e334d36b2
+  apache-cassandra:
+    says: No major release may be skipped.
+    source: https://endoflife.date/apache-cassandra  # Commit d57e334d36b2
+  kubernetes:
+    says: No minor release may be skipped, so upgrade to each in turn.
+    source: https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade
+  graylog:
+    says: Go through each minor release in turn, so that its migrations run.
+    source: https://github.com/Graylog2/documentation/blob/master/pages/upgrade.rst
+  checkmk:
+    says: No major release may be skipped, so upgrade to the latest patch of each in turn.
+    source: https://github.com/Checkmk/checkmk-docs/commit/6e0f597e  # src/onprem/de/update.asciidoc
+
 # What a plan warns of, if a step leads from before a release to that release or a later one.
 warnings:
+  apache-kafka:
+    - release: 4
+      says: Kafka 4 has no ZooKeeper mode. If you use that, migrate to KRaft first, on a release 3. With KRaft before 3.3, go through 3.9.
+      source: https://kafka.apache.org/43/getting-started/upgrade/
   tomcat:
     - release: 10
       says: From Tomcat 10, applications must use `jakarta.*` in place of `javax.*`. Change their code, or convert them with Apache's migration tool.

@@ -1,0 +1,102 @@
+"""An administrator can follow the steps for programs that have only end dates."""
+
+from functools import cache
+
+import pytest
+
+from supportable import Advisor, plan_upgrade, read_files
+from supportable.products.catalogue import find_release, load_table_of
+from supportable.products.requirements import list_warnings
+from supportable.program_dates.loading import load_requirements
+
+pytestmark = pytest.mark.system("makes plans")
+
+DAY = "2027-01-08"
+ADVISOR = Advisor()
+
+
+@cache
+def plan(system: str, programs: str, more: str = "nodes: 1", **options):
+    text = f"os: {system}\n{more}\nsoftware: [{programs}]\n"
+    return plan_upgrade(ADVISOR, read_files({"a.yaml": text}), as_of=DAY, known=DAY, **options)
+
+
+def list_steps(result, words: str):
+    return [step for step in result.steps if words in step.title]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "stops"),
+    [
+        ("MongoDB 5.0.14", "MongoDB 8.0", "6.0 and 7.0"),
+        ("MongoDB 6", "MongoDB 8.0", "7.0"),
+        ("MongoDB 7.0", "MongoDB 8.0", None),
+        ("Kibana 7.10", "Kibana 9.1", "7.17 and 8.19"),
+        ("Elasticsearch 7.17.9", "Elasticsearch 8.19", None),
+        ("RabbitMQ 3.9", "RabbitMQ 4.1", "3.10, 3.11, 3.12 and 3.13"),
+    ],
+)
+def test_the_required_stops_are_those_between_two_releases(old, new, stops):
+    warnings = list(list_warnings(find_release(old), find_release(new)))
+
+    assert [f"through {stops} first" in warning for warning in warnings] == ([True] if stops else [])
+
+
+def test_each_product_of_the_requirements_exists():
+    data = load_requirements()
+    for product in (*data["paths"], *data["warnings"], *data["installed_beside"]):
+        assert product in load_table_of(product).products
+
+
+@pytest.mark.parametrize(("program", "words"), [("GitLab 15.4", "upgrade stop"), ("Kafka 2.8", "KRaft"), ("Zabbix 4.0", "in between")])
+def test_a_long_jump_points_to_the_vendors_path(program, words):
+    assert words in plan("Windows Server 2025", program).steps[0].how
+
+
+@pytest.mark.parametrize("system", ["Ubuntu 18.04", "Ubuntu 20.04"])
+def test_programs_pass_over_the_stops_of_a_system(system):
+    result = plan(system, "PHP 7.2, nginx 1.18", in_place=True)
+    due_now = [step["title"] for step in result.plain()["advice"]["phases"][0]["steps"]]
+
+    assert "Ubuntu 24.04" in due_now[-3] and all("(distribution's package)" in title for title in due_now[-2:])
+    assert not any("PHP" in step.after or "nginx" in step.after for step in result.steps if step.after)
+
+
+def test_no_program_is_upgraded_to_the_release_that_it_has():
+    (step,) = list_steps(plan("Ubuntu 20.04", "nginx 1.18", want="os=Ubuntu 22.04"), "nginx")
+
+    assert step.title.count("1.18") == 1 and "Upgrade" not in step.title
+
+
+def test_a_target_that_ends_early_is_followed_by_the_next():
+    first, second = plan("Windows Server 2025", "Kibana 7.17").steps
+
+    assert "Kibana 8" in first.title and "Kibana 9" in second.title
+
+
+@pytest.mark.parametrize(
+    "case",
+    [
+        ("Ubuntu 18.04", "MySQL 5.7, Tomcat 8.5"),
+        ("Ubuntu 16.04", "Redis 3.0"),
+        ("RHEL 7.9", "Tomcat 7"),
+        ("Windows Server 2012 R2", "SQL Server 2014 Express", "nodes: 1\napplication: file server"),
+    ],
+)
+def test_without_a_supported_way_in_place_the_machine_is_replaced(case):
+    result = plan(*case)
+
+    assert result.target_met and list_steps(result, "Build a new machine") and not list_steps(result, "Upgrade the machine")
+    assert not list_steps(plan(*case, in_place=True), "Build a new machine")
+
+
+@pytest.mark.parametrize("program", ["Python 3.8", "Ruby 2.7", "Perl 5.26"])
+def test_the_systems_own_interpreter_stays(program):
+    step, on_windows = plan("RHEL 9", program).steps[0], plan("Windows Server 2025", program).steps[0]
+
+    assert step.title.startswith("Install") and "beside" in step.how and "beside" not in on_windows.how
+    assert "distribution's package" in step.title or program.startswith("Perl")  # We have no dates for its packages.
+
+
+def test_a_chart_says_what_was_not_checked():
+    assert "Only end dates" in plan("Windows Server 2025", "PHP 7.4").render("mermaid")
