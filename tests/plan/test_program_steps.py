@@ -90,6 +90,16 @@ def test_without_a_supported_way_in_place_the_machine_is_replaced(case):
     assert not list_steps(plan(*case, in_place=True), "Build a new machine")
 
 
+@pytest.mark.parametrize(("system", "programs"), [("CentOS 7", "WordPress 6.1"), ("Windows Server 2025", "WordPress 6.1, PHP 7.4")])
+def test_a_program_out_of_active_support_follows_a_change_around_it(system, programs):
+    assert len(list_steps(plan(system, programs), "WordPress 7")) == 1
+    assert not list_steps(plan(system, programs, keep="WordPress"), "WordPress 7")
+
+
+def test_a_program_out_of_active_support_alone_needs_no_step():
+    assert not plan("Windows Server 2025", "WordPress 6.1").steps
+
+
 @pytest.mark.parametrize("program", ["Python 3.8", "Ruby 2.7", "Perl 5.26"])
 def test_the_systems_own_interpreter_stays(program):
     step, on_windows = plan("RHEL 9", program).steps[0], plan("Windows Server 2025", program).steps[0]
@@ -98,5 +108,31 @@ def test_the_systems_own_interpreter_stays(program):
     assert "distribution's package" in step.title or program.startswith("Perl")  # We have no dates for its packages.
 
 
+def test_a_cutover_names_only_what_has_no_step_and_does_not_come_with_the_system():
+    cutover = plan("Windows Server 2012", "SQL Server 2012, .NET Framework 4.6.1, IIS 8.0, Tomcat 7, Acme 3").steps[-1].how
+
+    assert "also runs Acme 3." in cutover and "IIS" in cutover
+    assert not any(name in cutover for name in (".NET", "IIS 8", "Tomcat"))
+
+
+def test_a_system_with_programs_is_not_assumed_to_have_no_application():
+    assert "such as a database" not in plan("Debian 12", "MongoDB 5.0, Node.js 16").render(width=500)
+
+
+def test_a_new_cluster_that_does_not_get_the_newest_system_says_how_to_get_that():
+    case = ("Rocky Linux 8", "PostgreSQL 13", "nodes: 3\ncluster: Pacemaker")
+
+    assert "--allow nodes.os.release=rocky-linux-10" in plan(*case).render(width=500)
+    assert list_steps(plan(*case, allow="nodes.os.release=rocky-linux-10"), "Rocky Linux 10")
+
+
 def test_a_chart_says_what_was_not_checked():
     assert "Only end dates" in plan("Windows Server 2025", "PHP 7.4").render("mermaid")
+
+
+def test_a_kept_runtime_says_why_its_server_has_no_step():
+    assert "needs Java 17" in plan("Windows Server 2025", "Tomcat 8.5, Zulu 8", keep="Zulu").render(width=500)
+
+
+def test_a_java_of_any_vendor_is_not_sent_to_one():
+    assert "from Oracle" not in plan("Windows Server 2025", "Java 7").steps[0].how

@@ -8,8 +8,8 @@
 """
 
 from supportable.facts.system_roles import find_system_of_role, match_role
-from supportable.products.catalogue import Release, load_table
-from supportable.products.ends import Machine, find_support
+from supportable.products.catalogue import Release, find_listed_release, load_table
+from supportable.products.ends import Machine, find_support, list_cycles
 from supportable.products.requirements import is_installed_beside
 from supportable.products.standings import Standing
 from supportable.program_dates.records import Origin, numbers_of, order_end
@@ -39,6 +39,21 @@ def _choose_package(release: Release, machine: Machine, *, outlasting: str) -> s
             candidates.append(cycle)
     best = max(candidates, key=lambda cycle: (cycle.last_day, numbers_of(cycle.name)), default=None)
     return f"{release.product.title} {best.name}" if best else None
+
+
+def choose_active_release(release: Release, machine: Machine, day: str) -> str | None:
+    """Return the newest release in active support, if that of this one is over and no other end is announced."""
+    if find_support(release, machine, day).active_end is None:
+        return None
+    active = (cycle for cycle in list_cycles(release.product, day) if cycle.standing is not Standing.ENDED and not cycle.active_end)
+    return next((cycle.release for cycle in active), None)
+
+
+def comes_with(name: str, machine: Machine) -> bool:
+    """Return whether an operating system has a release of its own in place of this one, as Windows has of .NET Framework 4.5."""
+    release = find_listed_release(name)
+    entry = release.entry if release else None
+    return entry is not None and entry.is_updated_in_place and machine.system in dict(entry.product.included_in)
 
 
 def choose_role(name: str, machine: Machine) -> str | None:

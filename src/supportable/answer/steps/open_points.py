@@ -3,7 +3,7 @@
 `editions` are editions with extended support that the nodes may run. One that `lifts` a failed rule is worth a question.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.caveats import PossibleEdition
@@ -18,9 +18,10 @@ from supportable.answer.stack_row import StackRow
 from supportable.answer.status import NOT_COVERED, NOT_SUPPORTED, Status
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Known, SourceKind, UnclearInput
-from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, OS_EDITION, OS_RELEASE, WORKLOAD_RELEASE
+from supportable.facts.field_names import CLUSTER_SOFTWARE, NODES, OS_EDITION, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS
-from supportable.facts.single_server import implies_cluster
+from supportable.facts.programs import Presence
+from supportable.facts.single_server import implies_cluster, is_single_server
 from supportable.formatting.words import day_in_words
 from supportable.names import name_of
 from supportable.policy.tables.release_dates import dated_releases
@@ -48,7 +49,7 @@ def list_assumptions(
         *updates,
     ]
     if assessment.takes_defaults:
-        assumptions += assessment.assumptions
+        assumptions += _list_beside_programs(assessment)
     if any(edition.lifts for edition in editions):
         # The edition is asked for instead.
         assumptions = [assumption for assumption in assumptions if assumption.fields != (OS_EDITION,)]
@@ -56,6 +57,15 @@ def list_assumptions(
         of_the_machine = [assumption for assumption in assumptions if not any(map(implies_cluster, assumption.fields))]
         return (_NO_CLUSTER, *(assumption for assumption in of_the_machine if assumption.fields != (NODES,)))
     return tuple(assumptions)
+
+
+def _list_beside_programs(assessment: RuleEvaluation) -> Iterator[Assumption]:
+    """Yield the assumptions. A system with MongoDB does run a database, and a single server's programs say what it runs."""
+    for assumption in assessment.assumptions:
+        if assumption.fields == (WORKLOAD_PRODUCT,) and any(one.program.presence is Presence.RUNNING for one in assessment.programs):
+            yield assumption._replace(text="it runs no further application", ask=not is_single_server(assessment.stated))
+        else:
+            yield assumption
 
 
 def list_questions(
@@ -143,7 +153,7 @@ def _ask_for_facts(assessment: RuleEvaluation) -> list[OpenQuestion]:
         review.with_defaults,
         lacking=review.completeness.missing_fields,
         waiting=review.waiting,
-        assumed=assessment.assumptions,
+        assumed=tuple(_list_beside_programs(assessment)),
         unless_bought=evaluated.unless_bought,
     )
     return [question for question in questions if evaluated.unknown_product_fields.isdisjoint(question.fields)]

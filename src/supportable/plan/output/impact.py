@@ -72,6 +72,8 @@ def find_place(scheduled: ScheduledStep, *, is_single_machine: bool) -> Place | 
         case Site.REINSTALLED_NODES:
             return Place.REINSTALLED
         case Site.NODES | Site.HOSTS:
+            if scheduled.installs_beside or (scheduled.program and scheduled.program.leads_to_package):
+                return None  # It is an installation or a package on these machines.
             if procedure is None:
                 is_product = scheduled.program or scheduled.step.field in (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR)
                 return Place.UNKNOWN if is_product else Place.IN_PLACE

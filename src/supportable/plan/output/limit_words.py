@@ -26,6 +26,8 @@ def describe_limits(planned: Planned) -> Iterator[str]:
         yield printable(f"You asked for: {'; '.join(limits)}.")
     for target in planned.limit_effects.ended_targets:
         yield printable(f"{target.text} This plan therefore does not end on that release.")
+    for server, runtime in planned.limit_effects.lacking_runtimes:
+        yield printable(f"No step leads to {server}: it needs {runtime} or later, which these limits rule out.")
     if planned.ignored_words:
         yield f"This plan ignores {_quote_words(planned.ignored_words)}."
     in_the_way = planned.limit_effects.kept_in_the_way

@@ -34,6 +34,7 @@ def list_notes(planned: Planned, *, on_a_page: bool) -> Iterator[str]:
     for problem in list_forbidden_by_guides(planned.advice.last):
         yield printable(join_sentences(f"The guide for {problem.guide_for} forbids this: {problem.text}", problem.fix))
     yield from _note_other_targets(planned, on_a_page=on_a_page)
+    yield from _note_newer_system(planned, on_a_page=on_a_page)
     yield from _note_other_work(planned)
 
 
@@ -102,6 +103,20 @@ def _note_other_targets(planned: Planned, *, on_a_page: bool) -> Iterator[str]:
     if newer is not None and WORKLOAD_RELEASE not in planned.limits.want:
         how = "plan again with that target" if on_a_page else f"add `--want {WORKLOAD_RELEASE}={newer}`"
         yield f"For {name_of(WORKLOAD_RELEASE, newer)} instead, {how}."
+
+
+def _note_newer_system(planned: Planned, *, on_a_page: bool) -> Iterator[str]:
+    """Say why the last new machines do not get the operating system that lasts longest, unless the user chose theirs."""
+    # A move that is due now already gets the longest-lasting system that fits.
+    later_steps = [step for phase in planned.advice.phases if not isinstance(phase.due, Now) for step in phase.steps]
+    upgrades = [step for step in later_steps if step.step.field == OS_RELEASE and not step.program]
+    if not upgrades or not upgrades[-1].builds or OS_RELEASE in planned.limits.fields:
+        return
+    if successor := longest_lasting(OS_RELEASE, upgrades[-1].facts, planned.basis.as_of):
+        _, newer = successor.facts[0]
+        how = "plan again with that target" if on_a_page else f"add `--allow {OS_RELEASE}={newer}`"
+        chosen = f"{name_of(OS_RELEASE, upgrades[-1].facts[OS_RELEASE])} is the smallest change that meets this plan's rules and dates"
+        yield f"{chosen}. To try {name_of(OS_RELEASE, newer)}, which lasts longer, {how}."
 
 
 def _note_other_work(planned: Planned) -> Iterator[str]:

@@ -5,6 +5,7 @@ require it. This module adds what follows from the plan itself, such as "Never r
 A *pair* is the application's release on an operating system.
 """
 
+import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
@@ -25,8 +26,10 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.scheduled_step import Goal, ProgramChange, ScheduledStep, Site
 from supportable.policy.engine.fixes import Impact
 from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
-from supportable.products.catalogue import find_listed_program
+from supportable.products.catalogue import Kind, find_listed_program, find_role
+from supportable.products.ends import Machine
 from supportable.products.requirements import find_runtime_need, list_warnings, skips_unknown_path
+from supportable.products.targets import comes_with
 from supportable.upgrades.catching_up import describe_replacing
 from supportable.upgrades.checklist import Checklist, list_needed_parts, make_checklist
 from supportable.upgrades.pairs import PairStatus
@@ -101,12 +104,7 @@ class StepInstructions(NamedTuple):
             return Checklist(warnings=(*beside, *_warn_of_new_release(change)), do=INSTALL_AND_TEST if is_on_new_cluster else ())
         if change:
             return Checklist(before=(ONE_CUTOVER,) if is_on_new_cluster else ())
-        programs = list(dict.fromkeys(printable(program.full_name) for program in self.scheduled.other_programs))
-        if not programs or not leaves_old_nodes:
-            return Checklist()
-        them, their = ("it", "its") if len(programs) == 1 else ("them", "their")
-        moving = f"Set {them} up on the new one first, and move {their} data and clients in this cutover."
-        return Checklist(warnings=(f"The old system also runs {joined(programs)}. {moving}",))
+        return Checklist(warnings=tuple(_warn_of_other_programs(self.scheduled)) if leaves_old_nodes else ())
 
     def _warn_of_data_and_pair(self) -> Iterator[str]:
         scheduled = self.scheduled
@@ -167,6 +165,20 @@ def _gather_from_packs(scheduled: ScheduledStep, fixes: StepFixes, needed_parts:
         do=(*settings, *work) if scheduled.builds else (*work, *settings),
         after=(*from_fixes.after, *map(printable, from_procedure.after)),
     )
+
+
+def _warn_of_other_programs(cutover: ScheduledStep) -> Iterator[str]:
+    """Yield what a cutover must not leave behind, of the programs without a step. A role comes with the new system, but not its data."""
+    machine = Machine.from_facts(cutover.facts)
+    names = dict.fromkeys(printable(one.full_name) for one in cutover.other_programs if not comes_with(one.full_name, machine))
+    roles = [name for name in names if (role := find_role(name)) and Kind.ROLE in role.kinds]
+    if programs := [name for name in names if name not in roles]:
+        them, their = ("it", "its") if len(programs) == 1 else ("them", "their")
+        moving = f"Set {them} up on the new one first, and move {their} data and clients in this cutover."
+        yield f"The old system also runs {joined(programs)}. {moving}"
+    if roles:
+        unnumbered = joined([re.sub(r" v?\d.*", "", name) for name in roles])
+        yield f"The new operating system has its own {unnumbered}. Move your settings and data there in this cutover."
 
 
 def _warn_of_new_release(change: ProgramChange) -> Iterator[str]:

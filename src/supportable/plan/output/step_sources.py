@@ -17,6 +17,7 @@ from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.scheduled_step import RequiredStop, ScheduledStep, Site
 from supportable.policy.engine.clauses import Clause, Pack
 from supportable.policy.tables.procedures import Procedure, ProcedureSource
+from supportable.products.undated import has_several_builds
 from supportable.upgrades.checklist import make_checklist
 
 _UPGRADES = frozenset(("update", "upgrade", "migration", "hypervisor", "other-hypervisor", "directory"))
@@ -70,6 +71,8 @@ def ask_for_confirmation(
         request = "Confirm this upgrade path with"
     else:
         return None
+    if scheduled.program and has_several_builds(scheduled.program.new.name) and not scheduled.program.leads_to_package:
+        return f"{request} the vendor of your build."
     checked = scheduled.after or phase[-1].after
     # A program on the new machines has no state of its own.
     fallback = planned.advice.last if scheduled.program else planned.advice.before

@@ -49,6 +49,8 @@ class LimitEffects(NamedTuple):
     """The kept fields that rule out a target, or end early."""
     ended_targets: tuple[EndedTarget, ...] = ()
     """The wanted releases that the plan leaves out, because their support has ended."""
+    lacking_runtimes: tuple[tuple[str, str], ...] = ()
+    """The targets that the plan leaves out, each with the runtime that it would need."""
 
 
 class Instances(NamedTuple):

@@ -81,10 +81,16 @@ class ProgramChange(NamedTuple):
     """Whether no rule or procedure is known for it, so that the target was chosen by its end of support alone."""
 
     @property
+    def leads_to_package(self) -> bool:
+        """Whether the new release is the distribution's package."""
+        new = find_listed_program(self.new)
+        return self.has_only_dates and new is not None and new.origin is Origin.DISTRIBUTION
+
+    @property
     def keeps_release(self) -> bool:
         """Whether only the maintainer changes, as from nginx 1.18 to the distribution's package of that."""
         old, new = find_listed_program(self.old), find_listed_program(self.new)
-        return old is not None and new is not None and new.origin is Origin.DISTRIBUTION and old.overlaps(new)
+        return self.leads_to_package and old is not None and new is not None and old.overlaps(new)
 
 
 class ScheduledStep(NamedTuple):

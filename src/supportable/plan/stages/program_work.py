@@ -48,7 +48,7 @@ from supportable.products.ends import Machine
 from supportable.products.main_application import make_main
 from supportable.products.requirements import RuntimeNeed
 from supportable.products.standings import Standing
-from supportable.products.targets import choose_release, choose_role
+from supportable.products.targets import choose_active_release, choose_release, choose_role
 from supportable.upgrades.releases import is_later
 from supportable.upgrades.successors import longest_lasting
 from supportable.upgrades.upgrade_paths import find_upgrade_path
@@ -162,13 +162,29 @@ class ProgramPlanner:
             return None  # On the same day, the next part comes first.
         elif self._is_new_system(position) and due_order(need.due) == due_order(system_due):
             need = need._replace(reasons=(*need.reasons, _WITH_OS))
+        return self._make_work(program, target, position, need)
+
+    def _make_work(self, program: Program, target: str, position: int, need: _Need) -> ProgramWork:
+        """Return the upgrade of a program without rules. If it is due with a move, it is done on the new machines."""
         upgrade = _make_step_without_procedure(program, target, need, field=WORKLOAD_RELEASE, value=target)
-        site = Site.NEW_CLUSTER if move else Site.NODES
+        move = self._find_move(position)
+        site = Site.NEW_CLUSTER if move and due_order(need.due) <= due_order(move.due) else Site.NODES
         return ProgramWork(position, need.due, (upgrade._replace(site=site, facts=self.states[position].node_views()[0]),))
 
     def _find_move(self, position: int) -> Phase | None:
         """Return the part before a position, if that moves the system to new machines."""
         return self._parts[position - 1] if position and builds_cluster(self._parts[position - 1]) else None
+
+    def plan_active_release(self, program: Program, work: Sequence[ProgramWork]) -> Iterator[ProgramWork]:
+        """Yield a step for a program that has left active support, with the first change around it: WordPress 5.8 on a new PHP."""
+        changes = [(entry.position, entry.due) for entry in work if entry.steps]
+        changes += [(position, part.due) for position, part in enumerate(self._parts, 1) if _changes_system(part)]
+        release = find_listed_program(program)
+        if not changes or release is None or release.product.has_rules or program.presence is not Presence.RUNNING:
+            return
+        position, due = min(changes, key=lambda change: due_order(change[1]))
+        if target := choose_active_release(release, self._find_machine(program, position), self._evaluator.as_of):
+            yield self._make_work(program, target, position, _Need(due, (f"Active support for {release.name} has ended.",)))
 
     def _is_stop(self, position: int) -> bool:
         """Return whether a new operating system is soon replaced in turn, so that programs wait for the next: Ubuntu 22.04 in 2027."""
@@ -214,13 +230,16 @@ class ProgramPlanner:
     def _is_new_system(self, position: int) -> bool:
         return any(map(_changes_system, self._parts[:position]))
 
+    def _find_machine(self, program: Program, position: int) -> Machine:
+        state = self.states[position]
+        its_nodes = [node.values for node in state.nodes if node.name == program.node] or state.node_views()
+        return Machine.from_facts(its_nodes[0])
+
     def _choose_target(self, program: Program, position: int, limits: Limits) -> str | None:
         """Return the name of the release to move to by end dates; `None` if there is none, or the program has that already."""
         if requested := limits.want.get(WORKLOAD_RELEASE) or limits.allow.get(WORKLOAD_RELEASE):
             return None if program.full_name in requested or name_release(program.full_name) in requested else str(requested[-1])
-        state, release = self.states[position], find_listed_program(program)
-        its_nodes = [node.values for node in state.nodes if node.name == program.node] or state.node_views()
-        machine = Machine.from_facts(its_nodes[0])
+        release, machine = find_listed_program(program), self._find_machine(program, position)
         if release is None:
             return choose_role(program.full_name, machine)
         is_new_system, is_installed = self._is_new_system(position), program.presence is Presence.INSTALLED

@@ -28,12 +28,12 @@ from supportable.plan.schedule.ended_targets import EndedTarget
 from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.hazards import Hazard, renumber_hazards
 from supportable.plan.schedule.limits import Limits
-from supportable.plan.schedule.planned import Planned
+from supportable.plan.schedule.planned import LimitEffects, Planned
 from supportable.plan.schedule.scheduled_step import ScheduledStep, Site, follow_steps
 from supportable.plan.search.steps import Plan, Solution
 from supportable.plan.stages.program_phases import interleave, join_by_day, split_phase
 from supportable.plan.stages.program_work import Demand, PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
-from supportable.plan.stages.runtime_work import list_with_runtimes_first
+from supportable.plan.stages.runtime_work import Work, list_with_runtimes_first
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import answer_with_warnings
 from supportable.policy.engine.topics import with_unused
@@ -108,7 +108,7 @@ def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evalua
     advice, programs = main.advice, evaluator.deployment.programs
     parts = [part for phase in advice.work for part in split_phase(phase)]
     planner = ProgramPlanner(shared, plan_main, evaluator, advice.start, parts)
-    work, missed_targets = _find_work(planner, evaluator, shared.request.limits)
+    work, effects = _find_work(planner, evaluator, shared.request.limits, main.limit_effects)
 
     phases = join_by_day(list(interleave(parts, work, planner.states, evaluator)))
     last = phases[-1].after if phases else before
@@ -128,12 +128,11 @@ def _add_programs(shared: SharedWork, plan_main: PlanMain, main: Planned, evalua
         short_time=find_short_time(phases, evaluator),
         leaves_doubtful_program=any(row.has_open_name and not lacks_release(row.product) for row in last.stack),
     )
-    effects = main.limit_effects._replace(ended_targets=(*main.limit_effects.ended_targets, *missed_targets))
     return main._replace(plan=plan, advice=advice, limit_effects=effects)
 
 
-def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limits) -> tuple[list[ProgramWork], list[EndedTarget]]:
-    """Return the work for all programs, and the `--want` values for them that it does not meet."""
+def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limits, effects: LimitEffects) -> tuple[Work, LimitEffects]:
+    """Return the work for all programs, and the `effects` of the limits with the programs' targets that it leaves out."""
     names_of = _list_programs(evaluator)
     limits_of = {program: _find_limits(limits, program, evaluator.deployment) for program in names_of}
 
@@ -143,15 +142,19 @@ def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limi
             steps = tuple(step._replace(program=step.program and step.program._replace(other_names=names)) for step in entry.steps)
             yield entry._replace(steps=steps)
 
-    work = list_with_runtimes_first(names_of, list_work, evaluator.deployment)
-    missed_targets: list[EndedTarget] = []
+    work, unmet = list_with_runtimes_first(names_of, list_work, evaluator.deployment)
+    upgraded = {step.program.old for entry in work for step in entry.steps if step.program}
+    missed_targets = list(effects.ended_targets)
     for program, own_limits in limits_of.items():
+        if program not in upgraded and own_limits == Limits():
+            work += list(planner.plan_active_release(program, work))
         if not is_as_wanted(follow_steps(program, (step for entry in work for step in entry.steps)), own_limits):
             product = name_product(program.full_name)
             wanted = Program(str(limits.want[product][-1]), program.source)
             texts = (problem.text for problem in planner.list_problems(wanted, planner.states[-1]))
             missed_targets.append(EndedTarget(product, next(texts, f"No upgrade is known from {program.full_name} to {wanted.name}.")))
-    return [*work, *planner.plan_other_machines()], missed_targets
+    lacking_runtimes = tuple((demand.server.name, demand.need.name) for demand in unmet)
+    return [*work, *planner.plan_other_machines()], effects._replace(ended_targets=tuple(missed_targets), lacking_runtimes=lacking_runtimes)
 
 
 def _list_programs(evaluator: ResultEvaluator) -> dict[Program, frozenset[str]]:

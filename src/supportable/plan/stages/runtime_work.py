@@ -11,27 +11,30 @@ from supportable.plan.stages.program_work import Demand, ProgramWork
 from supportable.products.catalogue import find_listed_program
 from supportable.products.requirements import find_runtime_need
 
+type Work = list[ProgramWork]
 type ListWork = Callable[[Program, Sequence[Demand]], Iterator[ProgramWork]]
 
 
-def list_with_runtimes_first(names_of: Mapping[Program, frozenset[str]], list_work: ListWork, system: Deployment) -> list[ProgramWork]:
-    """Return the work for the programs, which have these names in the input. On one day, that for a runtime stands first."""
-    work = {program: list(list_work(program, ())) for program in names_of}
+def list_with_runtimes_first(names: Mapping[Program, frozenset[str]], list_work: ListWork, system: Deployment) -> tuple[Work, list[Demand]]:
+    """Return the work for the programs with these names, a runtime's first, and the unmet demands that leave a server without any."""
+    work = {program: list(list_work(program, ())) for program in names}
     demands_on: dict[Program, list[Demand]] = {}
     for demand in sorted(_list_demands([entry for entries in work.values() for entry in entries]), key=lambda one: due_order(one.due)):
         too_old = list(list_old_runtimes(demand.need, demand.server, system))
         old_names = {program.full_name for program in system.programs if find_listed_program(program) in too_old}
-        for runtime in (program for program, names in names_of.items() if names & old_names):
+        for runtime in (program for program, its_names in names.items() if its_names & old_names):
             demands_on.setdefault(runtime, []).append(demand)
     first = [entry for runtime, demands in demands_on.items() for entry in list_work(runtime, demands)]
     steps = [step for entry in first for step in entry.steps]
     upgraded = system.with_programs(follow_steps(program, steps) for program in system.programs)
+    unmet: list[Demand] = []
     for program, entries in work.items():
         # With `--keep Temurin`, Tomcat gets no release that cannot start.
-        can_run = not any(any(list_old_runtimes(demand.need, demand.server, upgraded)) for demand in _list_demands(entries))
-        if can_run and program not in demands_on:
+        if lacking := [demand for demand in _list_demands(entries) if any(list_old_runtimes(demand.need, demand.server, upgraded))]:
+            unmet.append(lacking[0])
+        elif program not in demands_on:
             first += entries
-    return first
+    return first, unmet
 
 
 def _list_demands(work: Sequence[ProgramWork]) -> Iterator[Demand]:
