@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from supportable import Advisor, plan_upgrade, read_files
-from supportable.products.catalogue import find_release, load_table_of
+from supportable.products.catalogue import find_release, find_role, load_table_of
 from supportable.products.requirements import list_warnings
 from supportable.program_dates.loading import load_requirements
 
@@ -37,7 +37,7 @@ def list_steps(result, words: str):
     ],
 )
 def test_the_required_stops_are_those_between_two_releases(old, new, stops):
-    warnings = list(list_warnings(find_release(old), find_release(new)))
+    warnings = [warning for warning in list_warnings(find_release(old), find_release(new)) if not warning.startswith("Reindex")]
 
     assert [f"through {stops} first" in warning for warning in warnings] == ([True] if stops else [])
 
@@ -136,3 +136,46 @@ def test_a_kept_runtime_says_why_its_server_has_no_step():
 
 def test_a_java_of_any_vendor_is_not_sent_to_one():
     assert "from Oracle" not in plan("Windows Server 2025", "Java 7").steps[0].how
+
+
+def test_what_may_be_a_package_goes_to_a_package_that_outlasts_it():
+    assert "nginx 1.24 (distribution's package)" in plan("RHEL 8", "nginx 1.20").steps[0].title
+    assert "distribution" not in plan("RHEL 8", "nginx 1.21").steps[0].title  # Red Hat never had it.
+
+
+def test_a_vendors_target_is_a_stable_release():
+    assert plan("Windows Server 2025", "nginx 1.20").steps[0].title.endswith("nginx 1.30")
+
+
+@pytest.mark.parametrize(("program", "has_stops"), [("Elasticsearch 6.8", True), ("GitLab 15.4", True), ("Elasticsearch 7.17", False)])
+def test_the_stops_on_the_way_to_a_new_machine_have_a_place_and_an_impact(program, has_stops):
+    result = plan("CentOS 7", program)
+    step = list_steps(result, f"in place of {program}")[0]
+
+    assert ("the old system through" in step.how) == has_stops
+    assert ("old system" in step.impact) == has_stops
+    assert ("Reindex" in step.how) == program.startswith("Elasticsearch")
+
+
+def test_a_new_database_cluster_is_tested_once_it_has_a_standby_and_leaves_the_address_alone():
+    result = plan("RHEL 7", "", "nodes: 2\ncluster: Pacemaker\nworkload: PostgreSQL 11\ntopology: streaming replication")
+    building, migration = result.steps[0].how, result.steps[-1].how
+
+    assert "address" in building and "test a failover" not in building
+    assert migration.index("standbys") < migration.index("test a failover") < migration.index("At the cutover")
+    assert "roles" in migration
+
+
+def test_a_part_of_windows_needs_no_move_and_is_no_exception():
+    text = plan("Windows Server 2012", "SQL Server 2012, PowerShell 5.1").render(width=500)
+
+    assert "PowerShell" not in text.partition("  1. ")[2]
+    assert list_steps(plan("Windows Server 2025", "PowerShell 7.2"), "PowerShell 7.6")
+    assert find_role("PowerShell") is None  # It may be one that has ended.
+
+
+@pytest.mark.parametrize(("release", "is_packaged"), [("10.11", True), ("12.3", False)])
+def test_a_database_that_the_distribution_lacks_needs_the_vendors_repository(release, is_packaged):
+    result = plan("Debian 10", "MariaDB 10.3, PHP 7.3", want=f"workload.release=mariadb-{release}")
+
+    assert ("vendor's repository" in list_steps(result, f"MariaDB {release}")[0].how) != is_packaged

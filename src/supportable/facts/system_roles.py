@@ -46,6 +46,9 @@ def match_role(text: str) -> SystemRole | None:
     if parts is None:
         return None
     roles: Sequence[SystemRole] = table("system_roles")
+    # "PowerShell 5.1" is a whole name, since PowerShell alone may be another program.
+    if whole := next((role for role in roles if text.casefold() in role.names), None):
+        return whole
     named = (role for role in roles if parts["name"].casefold() in role.names)
     return next((role for role in named if parts["version"] is None or role.has_version(parts["version"])), None)
 

@@ -72,6 +72,11 @@ def _describe_path(old: Release, new: Release) -> Iterator[str]:
         yield f"{way} {path['says']} See {path['source']}"
 
 
+def has_stops(old: Release, new: Release) -> bool:
+    """Return whether the vendor's path between two releases leads through others, or may do so."""
+    return any(_describe_path(old, new))
+
+
 def list_warnings(old: Release, new: Release) -> Iterator[str]:
     """Yield the required stops and the changes between two releases of a product, each with its source."""
     yield from _describe_path(old, new)

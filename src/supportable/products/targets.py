@@ -12,7 +12,8 @@ from supportable.products.catalogue import Release, find_listed_release, load_ta
 from supportable.products.ends import Machine, find_support, list_cycles
 from supportable.products.requirements import is_installed_beside
 from supportable.products.standings import Standing
-from supportable.program_dates.records import Origin, numbers_of, order_end
+from supportable.program_dates.loading import load_requirements
+from supportable.program_dates.records import Origin, numbers_of, order_end, overlaps
 
 
 def choose_release(release: Release, machine: Machine, day: str, *, is_new_system: bool, is_installed: bool = False) -> str | None:
@@ -26,6 +27,10 @@ def choose_release(release: Release, machine: Machine, day: str, *, is_new_syste
             return f"{package} (distribution's package)"
     if is_package and lasting_end:
         return None
+    if present.other_end and present.other_end.system:  # It may be the distribution's package, as nginx 1.20 on RHEL 8.
+        ends = [order_end(end.day) for end in (present.other_end, lasting_end) if end]
+        if package := _choose_package(release, machine, outlasting=max(day, *ends)):
+            return f"{package} (distribution's package)"
     return find_support(release.with_origin(Origin.VENDOR), machine, day).target
 
 
@@ -51,9 +56,19 @@ def choose_active_release(release: Release, machine: Machine, day: str) -> str |
 
 def comes_with(name: str, machine: Machine) -> bool:
     """Return whether an operating system has a release of its own in place of this one, as Windows has of .NET Framework 4.5."""
+    if role := match_role(name):
+        return role.names[0] in load_requirements()["roles_without_data"]
     release = find_listed_release(name)
     entry = release.entry if release else None
     return entry is not None and entry.is_updated_in_place and machine.system in dict(entry.product.included_in)
+
+
+def lacks_package(name: str, machine: Machine) -> bool:
+    """Return whether a distribution is known not to ship a release, as Debian 13 does not ship MariaDB 12.3."""
+    release, distribution = find_listed_release(name), load_table().distributions.get(machine.system or "")
+    if release is None or distribution is None or release.product.id not in distribution.ships:
+        return False
+    return not any(overlaps(numbers_of(release.version), numbers_of(cycle.name)) for cycle in distribution.ships[release.product.id])
 
 
 def choose_role(name: str, machine: Machine) -> str | None:

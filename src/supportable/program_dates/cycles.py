@@ -69,7 +69,7 @@ def may_be_later(match: ProgramMatch, life_cycle: ProductCycles) -> bool:
 
 
 def choose_target(product: ProgramProduct, current: Cycle, cycles: Sequence[Cycle], day: str) -> str | None:
-    """Return the later release that lasts longest, a long-term one if there is any. It outlasts the day and the current one."""
+    """Return the later release that lasts longest, a long-term or stable one if any. It outlasts the day and the current one."""
     later = [cycle for cycle in cycles if product.read_numbers(cycle.name) > product.read_numbers(current.name)]
     lasting = [cycle for cycle in later if cycle.last_day > max(day, current.last_day)]
     if not lasting:
@@ -77,8 +77,10 @@ def choose_target(product: ProgramProduct, current: Cycle, cycles: Sequence[Cycl
     sure = [cycle for cycle in lasting if not cycle.is_doubted(day)]
 
     def rank(cycle: Cycle) -> tuple[bool, str, Numbers]:
+        numbers = product.read_numbers(cycle.name)
+        is_stable = product.has_even_stable and numbers[-1] % 2 == 0
         # An open cycle can be counted on only until its day of doubt.
-        return cycle.is_long_term, cycle.doubted_from or cycle.last_day, product.read_numbers(cycle.name)
+        return cycle.is_long_term or is_stable, cycle.doubted_from or cycle.last_day, numbers
 
     best = max(sure or lasting, key=rank)
     return f"{product.title} {best.label or best.name}"

@@ -108,6 +108,7 @@ class ProgramProduct(NamedTuple):
     lowest: str = "0"
     builds: tuple[str, ...] = ()
     drops_leading_one: bool = False
+    has_even_stable: bool = False
     is_system_tool: bool = False
     is_appliance: bool = False
     has_rules: bool = False

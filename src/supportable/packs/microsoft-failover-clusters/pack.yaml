@@ -1,7 +1,7 @@
 pack: microsoft-failover-clusters
 issuer: microsoft
 subject: Windows Server failover clusters, for any application
-revision: "2027-01-05.1"
+revision: "2027-01-05.2"
 
 # Best first.
 tiers:

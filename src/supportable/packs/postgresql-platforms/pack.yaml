@@ -1,7 +1,7 @@
 pack: postgresql-platforms
 issuer: postgresql
 subject: PostgreSQL by operating system
-revision: "2027-01-05"
+revision: "2027-01-05.1"
 
 tiers:
   - id: packaged

@@ -18,7 +18,7 @@ from supportable.formatting.words import joined, printable
 from supportable.names import issuer_name, name_of
 from supportable.names.keys import label
 from supportable.plan.output.cutover import find_migration, is_cutover
-from supportable.plan.output.impact import Place, find_place
+from supportable.plan.output.impact import Place, find_place, has_stops_before_move
 from supportable.plan.output.step_fixes import StepFixes
 from supportable.plan.output.words import fill_in_title, list_real_names
 from supportable.plan.schedule.minimums import Minimum
@@ -29,7 +29,7 @@ from supportable.policy.tables.procedures import PARTS_OF_A_MOVE, WorkPhase
 from supportable.products.catalogue import Kind, find_listed_program, find_role
 from supportable.products.ends import Machine
 from supportable.products.requirements import find_runtime_need, list_warnings, skips_unknown_path
-from supportable.products.targets import comes_with
+from supportable.products.targets import comes_with, lacks_package
 from supportable.upgrades.catching_up import describe_replacing
 from supportable.upgrades.checklist import Checklist, list_needed_parts, make_checklist
 from supportable.upgrades.pairs import PairStatus
@@ -43,6 +43,7 @@ NOT_CHECKED = "Only end dates are known: your applications and the requirements 
 FOLLOW_PATH = "Follow the vendor's upgrade path: releases in between may be required."
 KEEP_SYSTEMS_OWN = "Install it beside the operating system's own release, and never replace that: the system's tools need it."
 INSTALL_AND_TEST = ("Install it, and carry over its settings.", "Test your applications on it. Move its data, if any, in the cutover.")
+STOPS_FIRST = "Before the cutover, take the old system through any required releases in between, and allow for downtime there."
 ONE_CUTOVER = "Prepare and test this now. Its cutover, and what follows that, belongs to the cutover of the whole system."
 ASK_ABOUT_MOVE = "If it takes new machines, get from the vendor's guide how the data and the clients move, and how to retire the old ones."
 NEVER_TOGETHER = "Never run old and new nodes together."
@@ -76,6 +77,7 @@ class StepInstructions(NamedTuple):
             *self._list_ways_to_skip(),
             *self._list_precautions(confirmation),
             *(_describe_minimum(minimum, scheduled) for minimum in minimums if str(minimum.version) not in said_by_packs),
+            *_name_repository(scheduled),
             *from_packs.before,
             *for_programs.before,
         ]
@@ -101,7 +103,8 @@ class StepInstructions(NamedTuple):
         change, is_on_new_cluster = self.scheduled.program, self.scheduled.site is Site.NEW_CLUSTER
         if change and change.has_only_dates:
             beside = [KEEP_SYSTEMS_OWN] if self.scheduled.installs_beside else []
-            return Checklist(warnings=(*beside, *_warn_of_new_release(change)), do=INSTALL_AND_TEST if is_on_new_cluster else ())
+            before = (STOPS_FIRST,) if has_stops_before_move(self.scheduled) else ()
+            return Checklist((*beside, *_warn_of_new_release(change)), before, do=INSTALL_AND_TEST if is_on_new_cluster else ())
         if change:
             return Checklist(before=(ONE_CUTOVER,) if is_on_new_cluster else ())
         return Checklist(warnings=tuple(_warn_of_other_programs(self.scheduled)) if leaves_old_nodes else ())
@@ -165,6 +168,16 @@ def _gather_from_packs(scheduled: ScheduledStep, fixes: StepFixes, needed_parts:
         do=(*settings, *work) if scheduled.builds else (*work, *settings),
         after=(*from_fixes.after, *map(printable, from_procedure.after)),
     )
+
+
+def _name_repository(scheduled: ScheduledStep) -> Iterator[str]:
+    """Yield where a database's new release comes from, if the distribution has only others."""
+    if scheduled.step.field != WORKLOAD_RELEASE or scheduled.site is not Site.NEW_CLUSTER:
+        return
+    release, machine = scheduled.facts.get(WORKLOAD_RELEASE), Machine.from_facts(scheduled.facts)
+    has_only_dates = scheduled.program is not None and scheduled.program.has_only_dates
+    if release and machine.system and not has_only_dates and lacks_package(name_of(WORKLOAD_RELEASE, release), machine):
+        yield f"{name_of(OS_RELEASE, machine.system)} has no known package of this release. Take it from the vendor's repository."
 
 
 def _warn_of_other_programs(cutover: ScheduledStep) -> Iterator[str]:

@@ -10,6 +10,7 @@
 # lowest             the lowest version that is taken for this product
 # builds             the products of which it may be any. Their dates count for a release that has none of its own.
 # drops_leading_one  1.8 means 8
+# has_even_stable    its stable releases end in an even number, and are preferred as targets
 # is_system_tool     a distribution installs it for its own use, so its package is only counted
 # is_only_named      a desktop program or a library, which decides nothing in a list of installed software
 # is_appliance       it may stand in place of an operating system
@@ -165,6 +166,7 @@ nginx:
   title: nginx
   vendor: the nginx project
   packages: [nginx, nginx-core, nginx-full, nginx-light, nginx-extras]
+  has_even_stable: true  # https://nginx.org/en/download.html: 1.30 is stable, and 1.31 is mainline.
   lowest: 0.5
 haproxy:
   title: HAProxy

@@ -60,6 +60,9 @@ needs:
 # A distribution's own tools need its release of these, so another is installed beside that.
 installed_beside: [python, ruby, perl]
 
+# Those of the packs' `system_roles` that leave nothing to move to a new machine, in lower case.
+roles_without_data: [windows powershell]
+
 # The vendors' upgrade paths. A step names the `stops` that it passes, and adds what the entry `says`. Without `stops`, it always says that.
 paths:
   mongodb:
@@ -106,6 +109,10 @@ warnings:
     - release: 4
       says: Kafka 4 has no ZooKeeper mode. If you use that, migrate to KRaft first, on a release 3. With KRaft before 3.3, go through 3.9.
       source: https://kafka.apache.org/43/getting-started/upgrade/
+  elasticsearch:
+    - release: 8
+      says: Reindex any indices that were created in 6.x, before you upgrade to 8.
+      source: https://elastic.co/guide/en/elasticsearch/reference/8.19/reindex-upgrade.html
   tomcat:
     - release: 10
       says: From Tomcat 10, applications must use `jakarta.*` in place of `javax.*`. Change their code, or convert them with Apache's migration tool.

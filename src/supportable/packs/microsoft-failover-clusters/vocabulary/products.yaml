@@ -36,6 +36,8 @@ system_roles:
      families: [windows, azure-local]}
   - {name: Remote Desktop Services, aliases: [Microsoft RDS, Remote Desktop Session Host, Terminal Services, Terminal Server],
      families: [windows, azure-local]}
+  # Microsoft's "PowerShell Support Lifecycle" (MicrosoftDocs/PowerShell-Docs, 2024-05-09): Windows PowerShell is a component of Windows.
+  - {name: Windows PowerShell, aliases: [PowerShell 5.1], versions: ["5.1"], families: [windows]}
   # With another number, as in `RDS 5.7`, people mean Amazon's database service.
   - {name: RDS, versions: ["2008", "2012", "2016", "2019", "2022", "2025"], families: [windows, azure-local]}
   # The roles and role services of Microsoft's "Roles, Role Services, and Features included in Windows Server - Server Core", and of

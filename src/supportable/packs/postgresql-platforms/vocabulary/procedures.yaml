@@ -48,28 +48,32 @@ procedures:
   - field: workload.release
     before: {workload.product: postgresql}
     steps:
-      - data_loss: Logical replication copies neither the schema, sequences nor large objects. Copy those yourself.
+      - data_loss: Logical replication copies neither roles, the schema, sequences nor large objects. Copy those yourself.
       - do: Install your extensions on the new servers.
+      - data: Set up the new primary, build its standbys, and test a failover.
+        when: {any: [{workload.topology: streaming-replication}, {cluster.service: [pacemaker, patroni]}]}
       - data: Copy the data with logical replication or, with more downtime, with `pg_dumpall`.
       - data: At the cutover, stop writes, and let the copy catch up. With logical replication, copy the sequences now.
       - clients: Switch the clients, or their proxy, over to the new primary.
       - retire: Shut down the old PostgreSQL servers, so that no client can still write there.
     beside: true
-    source: PostgreSQL documentation, Upgrading a PostgreSQL Cluster; undated
+    source: PostgreSQL documentation, Upgrading a PostgreSQL Cluster, and pg_dumpall; undated; the standbys and their test are our own advice
     address: https://www.postgresql.org/docs/current/upgrading.html
     rank: 20
 
   - field: nodes.os.release
     before: {workload.product: postgresql, cluster.service: patroni, nodes.os.release: {family: [rhel, centos, centos-stream, rocky-linux, almalinux, oracle-linux, ubuntu, debian]}}
     steps:
-      - data_loss: Logical replication copies neither the schema, sequences nor large objects. Copy those yourself.
+      - data_loss: Logical replication copies neither roles, the schema, sequences nor large objects. Copy those yourself.
       - do: Install your extensions on the new servers.
+      - data: Set up the new primary, build its standbys, and test a failover.
+        when: {any: [{workload.topology: streaming-replication}, {cluster.service: [pacemaker, patroni]}]}
       - data: Copy the data with logical replication or, with more downtime, with `pg_dumpall`.
       - data: At the cutover, stop writes, and let the copy catch up. With logical replication, copy the sequences now.
       - clients: Switch the clients, or their proxy, over to the new primary.
       - retire: Shut down the old PostgreSQL servers, so that no client can still write there.
     beside: true
-    source: PostgreSQL documentation, Upgrading a PostgreSQL Cluster; undated
+    source: PostgreSQL documentation, Upgrading a PostgreSQL Cluster, and pg_dumpall; undated; the standbys and their test are our own advice
     address: https://www.postgresql.org/docs/current/upgrading.html
     rank: 60
 
