@@ -90,6 +90,8 @@ def ignored_problems(case: Case) -> Iterator[str]:
 
 def changes_of(scheduled: ScheduledStep) -> list[str]:
     """Return a step as arguments of `--change`."""
+    if scheduled.only_cuts_over:
+        return []  # It changes no fact.
     values = {step.field: step.values[0] for step in (scheduled.step, *scheduled.along) if step.kind is not StepKind.CHECK}
     values |= {setting.field: setting.value for setting in scheduled.settings}
     return [f"{field}={absent_text(field) if value is ABSENT else value}" for field, value in values.items()]

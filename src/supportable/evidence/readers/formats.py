@@ -451,6 +451,7 @@ POSSIBLE_FIRST_ROWS = re.compile(
     r"\S{1,255}(?:(?P<olsnodes>\t(?:Active|Inactive)\t)|(?P<drbd> role:)|(?P<ansible> \| SUCCESS => ))"
     r"|(?P<ip_address>[0-9]{1,4}: \S{1,60}: <)|(?P<property> *stonith-enabled[=:])|(?P<format_list>Name {1,60}: )"
     r"|(?P<package>\S{1,120}(?:/\S{0,400}now|\.(?:x86_64|noarch|aarch64)) +[0-9])|(?P<service>Running  |Stopped  )"
+    r"|(?P<programs>Name  +(?:Id  +)?Version\b)"
 )
 """The same for outputs that begin with a row."""
 

@@ -303,10 +303,10 @@ def summary_of(answer: Answer, deployment: Deployment, endings: Iterable[Ending]
 
 
 def _is_end_of(row: StackRow, release: str, ending: Ending) -> bool:
-    """Whether an ending is about a row. Its text names the release, unless it is that of a rule or a waiver."""
+    """Whether an ending is that of a row, whose release its text then names. The end of a rule or a waiver is no product's."""
     # Cluster software that is part of an operating system ends with it.
     ends_with_system = row.layer is Layer.CLUSTER and ending.day == row.next_end
-    return _has_words(ending.text, release) or ending.day == row.earlier_end or ends_with_system
+    return _has_words(ending.text, release) or ends_with_system
 
 
 def _has_words(text: str, words: str) -> bool:
