@@ -92,7 +92,7 @@ procedure_notes:
     beside: true
     steps:
       - then: Re-create fencing, resources and constraints. Create the service's resources disabled, since the old cluster still holds their address.
-      - then: Fence each new node as a test (`stonith_admin --reboot NODE`).
+      - then: Before the cutover, fence each new node (`stonith_admin --reboot NODE`) as a test.
       - then: Later, once the application is set up there, enable its resources except that address, and try a failover before the cutover.
     source: ClusterLabs, Pacemaker Explained, Fencing, 2026-07-01; the disabled resources and the time of the tests are our own advice
     address: https://github.com/ClusterLabs/pacemaker/blob/0a519a6e6b16/doc/sphinx/Pacemaker_Explained/fencing.rst
