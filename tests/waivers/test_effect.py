@@ -93,3 +93,19 @@ def test_a_waiver_that_does_not_count_gets_a_line_with_the_reason(judge, flaw, r
     assert judgement.answer.status == "not-supported"
     for form in ("text", "html", "json"):
         assert report(judgement, form).count(f"waiver (letter 114) does not count: {reason}") == 1, form
+
+
+@pytest.mark.parametrize("cluster", [{}, {"cluster": "none"}, {"cluster": "WSFC", "nodes": 2}], ids=["unstated", "single", "cluster"])
+@pytest.mark.parametrize(
+    ("day", "waived_until", "last_day"),
+    [
+        ("2027-01-10", "2028-06-30", "2028-06-30"),
+        ("2027-01-10", "2027-03-31", "2027-10-12"),
+        ("2027-11-01", "2028-06-30", "2028-06-30"),
+    ],
+)
+def test_a_waived_release_lasts_until_the_later_of_its_end_and_the_waivers(judge, cluster, day, waived_until, last_day):
+    facts = {"os": "Windows Server 2022", "application": "SQL Server 2017", **cluster}
+    waivers = [waiver | {"until": f"{waived_until}+00:00"} for waiver in waivers_for(judge(facts, day="2027-11-01"))]
+    answer = judge(facts, waivers, day).answer
+    assert (answer.group, answer.until) == ("fine", last_day)

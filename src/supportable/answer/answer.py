@@ -98,6 +98,8 @@ class Outlook(NamedTuple):
     """The release whose support ends on `Answer.until`; empty if something else ends then."""
     deadlines: tuple[End, ...] = ()
     """The ends, the earliest first. A system that needs action has only that of `Answer.until`."""
+    waivers: tuple[End, ...] = ()
+    """The last days of the waivers that it needs now or later, whatever its status."""
     end_pages: tuple[parts.EndPage, ...] = ()
     end_clauses: tuple[str, ...] = ()
     """The ids of the rules that give the ends."""

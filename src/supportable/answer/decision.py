@@ -81,6 +81,7 @@ class Decision(NamedTuple):
     passed_checks: tuple[parts.PassedCheck, ...] = ()
     ends: tuple[End, ...] = ()
     """The ends that lie ahead, the earliest first."""
+    waiver_ends: tuple[End, ...] = ()
     expiry: End | None = None
     """The end after which the status gets worse."""
     next_steps: tuple[NextStep, ...] = ()

@@ -65,6 +65,8 @@ class EndDate(NamedTuple):
     """For how many days before it a system counts as "Ends soon"."""
     is_margin: bool = False
     """Whether the day includes a margin: an end that the vendor has only planned counts as reached 90 days later."""
+    postponed: End | None = None
+    """For a waiver of a rule that is still met: the end that it takes the place of."""
 
     @property
     def bought_ahead(self) -> BoughtSupport | None:
@@ -110,6 +112,7 @@ def end_dates_of(context: RuleContext, rules: EvaluatedRules, failed: Sequence[F
     if states_a_purchase(context.known):
         # Extended support that is already bought postpones the regular end.
         rule_ends = [_find_extended_end(end, context) or end for end in rule_ends]
+    rule_ends = [_postpone_by_waiver(end, context) for end in rule_ends]
     offer_ends = list(_ends_of_offers(failed, context.known))
     if len(node_groups) > 1:
         offer_ends = list(_split_by_os(offer_ends, failed, node_groups, context))
@@ -123,7 +126,7 @@ def _ends_of_requirements(rules: EvaluatedRules, node_groups: Sequence[list[str]
     or if the list of nodes is incomplete. Where that can happen, the life cycles are judged for each group on its own.
     """
     with_defaults = rules.evaluator.deployment
-    cluster_ends = list(ends_of_passed_rules(rules, context.known))
+    cluster_ends = list(_ends_of_passed_rules(rules, context.known, context.waived))
     may_lack_nodes = bool(with_defaults.nodes) and not with_defaults.node_list.complete
     if len(node_groups) <= 1 and not may_lack_nodes:
         return cluster_ends
@@ -151,14 +154,15 @@ def find_first_rule_end(end_dates: Sequence[EndDate], passed: Iterable[ClauseOut
     """Return the first date in the list after which one of these rules is no longer met, or lifted by an offer, on these nodes."""
     codes = {rule.clause.id: rule.code for rule in passed}
     for end in end_dates:
-        if codes.get(end.rule.clause.id) == end.rule.code and end.kind is not EndKind.WAIVER and end.concerns(nodes):
+        has_failed_already = end.kind is EndKind.WAIVER and end.rule.code == CODE_FALSE
+        if codes.get(end.rule.clause.id) == end.rule.code and not has_failed_already and end.concerns(nodes):
             return end
     return None
 
 
-def ends_of_passed_rules(rules: EvaluatedRules, known: Deployment) -> Iterator[EndDate]:
+def _ends_of_passed_rules(rules: EvaluatedRules, known: Deployment, waived: Collection[str]) -> Iterator[EndDate]:
     """Yield the last day of each dated requirement that passes. `known` is the deployment without its assumptions."""
-    status_rules = [rule for rule in rules.outcomes if rule.can_lower_status]
+    status_rules = [rule for rule in rules.outcomes if rule.can_lower_status or rule.clause.id in waived]
     requirements = [rule for rule in status_rules if not rule.is_about_minor_updates]
     failed = [rule for rule in list_failed_rules(requirements) if rule.clause.life_cycle]
     ended_fields = {release_field(rule) for rule in failed}
@@ -252,7 +256,7 @@ def _life_cycle_ends_of_nodes(names: Sequence[str], context: RuleContext, with_d
     subset = subset.with_all_nodes(subset.nodes)
     outcomes = context._replace(packs=life_cycle_parts(context.packs)).run(subset)
     rules = EvaluatedRules(Evaluator(subset, context.cache), outcomes)
-    for end in ends_of_passed_rules(rules, only_nodes(context.known, names)):
+    for end in _ends_of_passed_rules(rules, only_nodes(context.known, names), context.waived):
         if end.kind is EndKind.LIFE_CYCLE:
             yield end._replace(nodes=tuple(names))
 
@@ -320,13 +324,23 @@ def _split_by_os(
         yield from (end._replace(nodes=tuple(names)) for end in _ends_of_offers(failed_here, subset))
 
 
+def _postpone_by_waiver(end: EndDate, context: RuleContext) -> EndDate:
+    """Return the end of a rule that is still met, or that of a waiver which will keep its support whole for longer."""
+    waiver = context.waived.get(end.rule.clause.id)
+    if waiver is None or end.rule.can_lower_status or waiver.ending.last_day <= end.day:
+        return end
+    return end_of_waiver(waiver, end.rule)._replace(field=end.field, product=end.product, nodes=end.nodes, postponed=end.as_end())
+
+
 def _ends_of_waivers(rules: EvaluatedRules, context: RuleContext) -> Iterator[EndDate]:
     if not context.waived:
         return
     for rule in rules.outcomes:
         waiver = context.waived.get(rule.clause.id)
         if waiver is not None and rule.code == CODE_FALSE:
-            yield end_of_waiver(waiver, rule)
+            field = release_field(rule) if rule.gives_end_date else None
+            end = end_of_waiver(waiver, rule)
+            yield end._replace(field=field, product=name_dated_release(rule, context.known)) if field else end
 
 
 def end_of_waiver(waiver: Waiver, rule: ClauseOutcome) -> EndDate:

@@ -63,7 +63,8 @@ def _list_first_ends(end_dates: Sequence[EndDate]) -> list[EndDate]:
     """Return the first end of each release, the earliest first."""
     by_field: dict[str, EndDate] = {}
     for end in end_dates:
-        if end.kind in (EndKind.LIFE_CYCLE, EndKind.OFFER):
+        is_waived_release = end.kind is EndKind.WAIVER and end.rule.gives_end_date
+        if end.kind in (EndKind.LIFE_CYCLE, EndKind.OFFER) or is_waived_release:
             by_field.setdefault(end.field, end)
     return sorted(by_field.values(), key=lambda end: (end.day, end.product))
 

@@ -341,6 +341,8 @@ def _describe_day(end: End, machine: LoneMachine) -> str:
         day += f" under {end.bought.offer}"
     elif end.kind in (EndKind.OFFER, EndKind.CONTRACT):
         day += " with extended support"
+    elif end.kind is EndKind.WAIVER:
+        day += " by waiver"
     if end.product == machine.to_keep_updated:
         day += " if you keep updating"
     if not end.assumed:

@@ -4,8 +4,10 @@ from collections.abc import Iterable, Iterator
 
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.outcomes import ClauseOutcome
+from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.parts import PassedCheck
 from supportable.answer.problems.failures import Failure, describe_failure
+from supportable.evidence.waiver import Waiver
 from supportable.formatting.words import day_in_words
 from supportable.names import issuer_name
 from supportable.policy.engine.compile import CODE_FALSE, CODE_TRUE
@@ -39,6 +41,18 @@ def waived_checks(context: RuleContext, strict_outcomes: Iterable[ClauseOutcome]
 
             problem = describe_failure(outcome.clause, outcome.pack, context.known)
             remaining_level = f", with {tier_in_words(outcome.pack.tier(outcome.clause.caps or ''))}" if outcome.can_lower_status else ""
-            until = day_in_words(waiver.ending.last_day)
-            text = f"Waived by {issuer_name(waiver.issuer)} until {until} ({waiver.reference}){remaining_level}: {problem}"
+            text = f"{_describe_waiver(waiver)}{remaining_level}: {problem}"
             yield PassedCheck(issuer=outcome.pack.issuer, clause=outcome.clause.id, text=text, by_waiver=True)
+
+
+def postponed_checks(context: RuleContext, end_dates: Iterable[EndDate]) -> Iterator[PassedCheck]:
+    """Yield each end that lies ahead, and that a waiver postpones."""
+    for end in end_dates:
+        if regular := end.postponed:
+            waiver = context.waived[regular.clause]
+            text = f"{_describe_waiver(waiver)}: On {day_in_words(regular.day)}, {regular.text}."
+            yield PassedCheck(issuer=waiver.issuer, clause=regular.clause, text=text, by_waiver=True)
+
+
+def _describe_waiver(waiver: Waiver) -> str:
+    return f"Waived by {issuer_name(waiver.issuer)} until {day_in_words(waiver.ending.last_day)} ({waiver.reference})"

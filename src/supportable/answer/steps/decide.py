@@ -8,7 +8,7 @@ from collections.abc import Collection, Sequence
 
 from supportable.answer.answer import PolicyDataAge
 from supportable.answer.assessment import RuleEvaluation, assess
-from supportable.answer.caveats import End, HalfUpgraded
+from supportable.answer.caveats import End, EndKind, HalfUpgraded
 from supportable.answer.decision import Decision, Guess
 from supportable.answer.evaluation.evaluator import Evaluator
 from supportable.answer.life_cycle.dated_tables import release_field
@@ -23,7 +23,7 @@ from supportable.answer.notes.unknown_edition import name_lifting_edition
 from supportable.answer.parts import OpenQuestion, PassedCheck
 from supportable.answer.problem import Problem, needs_action
 from supportable.answer.problems.ended_extension import states_a_purchase
-from supportable.answer.problems.lifted import bought_checks, waived_checks
+from supportable.answer.problems.lifted import bought_checks, postponed_checks, waived_checks
 from supportable.answer.problems.order import problems_in_order
 from supportable.answer.problems.what_if import suppose_values
 from supportable.answer.programs.judged import DoubtfulProgram
@@ -192,6 +192,7 @@ def decide_by_rules(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool 
         passed_checks=(*bought_checks(assessment.evaluated_with_programs.failures), *_list_waived_checks(assessment)),
         # How long the status holds.
         ends=tuple(deadline.as_end() for deadline in deadlines),
+        waiver_ends=_list_waiver_ends(assessment),
         expiry=choose_expiry(assessment, status, problems, lone_machine, as_of=as_of),
         covers=assessment.normalised.covers,
         bought_ends={} if skips_own_rows else _list_bought_ends(assessment, as_of),
@@ -318,11 +319,18 @@ def _choose_main_row(by_rules: StackRow, by_package: StackRow) -> StackRow:
     return row._replace(vendor=by_package.vendor, until=by_rules.until and by_package.until)
 
 
+def _list_waiver_ends(assessment: RuleEvaluation) -> tuple[End, ...]:
+    end_dates = assessment.end_dates_with_programs if assessment.context.waived else ()
+    return tuple(end.as_end() for end in end_dates if end.kind is EndKind.WAIVER)
+
+
 def _list_waived_checks(assessment: RuleEvaluation) -> tuple[PassedCheck, ...]:
     checks = list(waived_checks(assessment.context, assessment.evaluated.strict))
+    checks += postponed_checks(assessment.context, assessment.end_dates if assessment.context.waived else ())
     for program in assessment.ruled_programs:
         own_rules = [outcome for outcome in program.assessment.evaluated.strict if outcome.clause.id in program.row.clauses]
         checks += waived_checks(program.assessment.context, own_rules)
+        checks += postponed_checks(program.assessment.context, program.end_dates)
     return tuple(dict.fromkeys(checks))
 
 

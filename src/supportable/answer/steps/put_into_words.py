@@ -152,6 +152,7 @@ def _summarise_outlook(decision: Decision) -> Outlook:
     return Outlook(
         ending_release=expiry.product if expiry and expiry.kind is EndKind.LIFE_CYCLE else "",
         deadlines=tuple(filter(None, [expiry])) if decision.needs_action else decision.ends,
+        waivers=decision.waiver_ends,
         end_pages=_list_end_pages(decision),
         end_clauses=tuple(dict.fromkeys(end.clause for end in decision.ends if end.ends_support)),
         bought_offers=decision.caveats.bought,
