@@ -184,3 +184,15 @@ def test_mappings_are_for_the_inventories_in_their_order(tmp_path):
         mappings += ["--mapping", str(tmp_path / f"{key}.yaml")]
     assert main(["fleet", "check", *files, *mappings, "--as-of", DAY, "--fail-on", "act-now"]) == 10
     assert main(["fleet", "check", files[0], *mappings]) == 2
+
+
+@pytest.mark.parametrize(("build", "group"), [("13.0.6300.2", Group.FINE), ("13.0.5026.0", Group.ACT_NOW)])
+def test_an_application_keeps_its_build_and_purchase_beside_that_of_another_file(tmp_path, build, group):
+    other = "Host,OS,Application\ndb1,Windows Server 2019,PostgreSQL 16\n"
+    files = save(tmp_path, other, f"Host,OS,Application,Build,Paid\ndb1,Windows Server 2019,SQL Server 2016,{build},ESU\n")
+    columns = "OS: {names: operating-systems}, Application: {names: products}, Build: workload.version, Paid: workload.extended_support"
+    (tmp_path / "map.yaml").write_text(f"mapping: a\nrows: node\nkey: Host\ncolumns: {{Host: nodes.name, {columns}}}\n")
+    inputs = [(files[0], judging.NORMAL), (files[1], tmp_path / "map.yaml")]
+    for first, *further in (inputs[1:], inputs, inputs[::-1]):
+        question = judging.FleetQuestion(*first, as_of=DAY, known=DAY, searches=0, alone=False, further=tuple(further))
+        assert groups(judging.check_fleet(question, None, lambda _: None, None)) == {"db1": group}

@@ -3,7 +3,7 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from supportable.answer.answer import Answer
+from supportable.answer.answer import Answer, describe_release_end
 from supportable.answer.assessment import RuleEvaluation
 from supportable.answer.caveats import End, EndKind
 from supportable.answer.evaluation.evaluator import Evaluator
@@ -58,6 +58,15 @@ def with_paid_ends(release_ends: Iterable[Ending | Problem], answer: Answer) -> 
             text = next((end.text for end in deadlines if end.product == product), paid.describe_end(product))
             ends.append(Ending(paid.last_day, capitalised(text)))
     return list(dict.fromkeys(ends))
+
+
+def with_waived_ends(release_ends: Iterable[Ending | Problem], answer: Answer) -> list[Ending | Problem]:
+    """Return the ends that a system's releases have by themselves, with the last day of each waiver in place of the end that it moves."""
+    waivers = answer.outlook.waivers
+    waived_rules = {end.clause for end in waivers} - {problem.clause for problem in answer.findings}
+    moved = {describe_release_end(end.product) for end in waivers if end.product}
+    ends = [end for end in release_ends if (end.text not in moved if isinstance(end, Ending) else end.clause not in waived_rules)]
+    return [*ends, *(Ending(end.day, capitalised(end.text)) for end in waivers)]
 
 
 def _fields_with_limited_support(assessment: RuleEvaluation) -> set[str | None]:

@@ -25,7 +25,7 @@ from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import add_topic_packs
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.issuers import select_issuers
-from supportable.verdict.waivers import check_waivers
+from supportable.verdict.waivers import WaiverStatus, check_waivers
 
 
 def judge_strictly(reading: Reading, packs: Sequence[Compiled], query: PolicyQuery, issuers: Sequence[str] = ()) -> Judgement:
@@ -103,17 +103,18 @@ def decide_in_context(
     names_releases: bool = False,
     needs_rows: bool = True,
     sharing: Hashable = None,
+    waivers: Sequence[WaiverStatus] = (),
 ) -> Decision:
     """Return the decision for a row of a fleet, which needs no strict verdicts or details. `with_terms` completes it.
 
     With `names_releases`, an urgent system gets the releases to move to, which takes several times as long as the rest. They depend on the
     day, so there are none without `as_of`. Without `needs_rows`, an unsupported system may lack its rows of products. `sharing` is a cache
-    key under which systems with the same facts share their evaluation.
+    key under which systems with the same facts share their evaluation. `waivers` are those of the context.
     """
     outlines = [term.outline(as_of) for term in deployment.terms]
     in_effect, context_for = with_active_contracts(deployment, as_of).with_terms(outlines), on_day(context_for, as_of)
     assessment = assess(in_effect, context_for, sharing)
-    decision = decide_by_rules(assessment, as_of=as_of, needs_rows=needs_rows or bool(deployment.terms))
+    decision = decide_by_rules(assessment, as_of=as_of, needs_rows=needs_rows or bool(deployment.terms or waivers))
     if names_releases and as_of and decision.group in URGENT:
-        decision = decision._replace(next_steps=find_next_steps(decision, assessment, among_many=True))
+        decision = decision._replace(next_steps=find_next_steps(decision, assessment, waivers, among_many=True))
     return with_extras(decision, NO_EXTRAS, in_effect, context_for)

@@ -1,6 +1,7 @@
 """The data type for a waiver: a vendor's written exception to one rule. `verdict/waivers` decides whether it applies."""
 
-from typing import NamedTuple
+from collections.abc import Mapping
+from typing import Any, NamedTuple
 
 from supportable.facts.fact import Source
 
@@ -31,6 +32,12 @@ class Waiver(NamedTuple):
     deployments: tuple[str, ...]
     leaves: str
     source: Source
+
+
+def waiver_from(stored: Mapping[str, Any]) -> Waiver:
+    """Rebuild a waiver from JSON. The console and normalised inventories store it under the names of its fields, so keep those."""
+    parts = {"ending": Ending(*stored["ending"]), "deployments": tuple(stored["deployments"]), "source": Source(*stored["source"])}
+    return Waiver(**{**stored, **parts})
 
 
 _LAST_MINUTE = (23, 59)

@@ -19,6 +19,7 @@ class TermKind(StrEnum):
 
     PAID = "paid"
     RISK = "risk"
+    WAIVER = "waiver"  # Only to name one among the terms that a fleet did not apply.
 
 
 class Term(NamedTuple):

@@ -268,7 +268,8 @@ def fleet_actions(
         return Planning(Request(reasons=False), question, topics=topics)
 
     def planner(configuration_index: int, answer: Answer) -> list[FirstTask]:
-        return _list_first_tasks(planning(), collector.example(configuration_index), answer)
+        with_waivers = planning().with_waivers(collector.list_waivers(configuration_index))
+        return _list_first_tasks(with_waivers, collector.example(configuration_index), answer)
 
     return rank_actions(collector.list_configurations(), add_days(question.as_of, DAYS_AHEAD), planner, plans_max, collector.split_by_use)
 

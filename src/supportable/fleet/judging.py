@@ -25,6 +25,7 @@ from supportable.answer.make import answer_of
 from supportable.checking.check import check_reading
 from supportable.errors import UsageError, unknown_word
 from supportable.evidence.read import Reading
+from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import derive
 from supportable.facts.fact import Source
 from supportable.files.arguments import as_day_or_period, as_path, as_paths, as_texts
@@ -43,6 +44,7 @@ from supportable.fleet.inventory.proposal.profiles import propose_mapping
 from supportable.fleet.inventory.proposing import NO_MAPPING, load_or_propose_mapping, open_unmapped
 from supportable.fleet.inventory.report import InventoryReport
 from supportable.fleet.inventory.rows.normal_form import NormalFleet, is_normalised
+from supportable.fleet.inventory.waivers import FleetWaivers
 from supportable.fleet.left_out import write_left_out
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, open_output, refuse_shared_duckdb_file
@@ -50,6 +52,7 @@ from supportable.fleet.reports import html, json, text
 from supportable.fleet.results import FleetCheck
 from supportable.fleet.rows.answers import Distribute
 from supportable.fleet.rows.normal_form import KEY, deployment_with_doubts, describe_conflicts
+from supportable.fleet.rows.terms import TERMS, read_row_waivers
 from supportable.fleet.statement import FindAccepted
 from supportable.fleet.support_levels import LevelCounter, choose_engine, clause_texts, list_grouping_columns
 from supportable.fleet.workbooks.answer_tables import answers_output
@@ -60,6 +63,7 @@ from supportable.policy.engine.compile import Compiled
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 from supportable.policy.vocabularies import load_vocabularies
+from supportable.redaction.text import redact
 from supportable.report.system_rows import make_row
 
 if TYPE_CHECKING:
@@ -112,6 +116,15 @@ class FleetQuestion(NamedTuple):
 
     further: tuple[tuple[str, Path], ...] = ()
     """Further inventories with their mappings, which are joined to the first by host name."""
+
+    waivers: tuple[Waiver, ...] = ()
+
+    @property
+    def title(self) -> str:
+        """What reports call the fleet."""
+        if not self.further:
+            return self.inventory
+        return " + ".join(Path(redact(file.inventory)).name for file in self.list_files())
 
     def list_files(self) -> list[FleetQuestion]:
         """Return the question for each inventory alone."""
@@ -192,7 +205,7 @@ def check_fleet(
             answer_writer.write(collector, bool(fleet.tally.left_out))
 
         return FleetCheck(
-            where=question.inventory,
+            where=question.title,
             issuers=issuers,
             report=collector.add_unapplied_terms(fleet.report()) if collector else fleet.report(),
             says=clause_texts(issuers, levels.packs) if issuers else {},
@@ -261,6 +274,7 @@ def opened_fleet(question: FleetQuestion, cache: Path | None = None) -> Iterator
         names = [Path(place).name for place in places]
         by_name = dict(zip(names if len(set(names)) == len(names) else places, fleets, strict=True))
         fleet = JoinedFleet(by_name, partial(_rate_rows, question, cache)) if question.further else fleets[0]
+        fleet.tally.waivers = FleetWaivers(question.waivers) if question.waivers else None
         if isinstance(fleet, MappedFleet):
             yield fleet, fleet.inventory.workspace.folder
         else:
@@ -322,7 +336,7 @@ def explain_key(question: FleetQuestion, key: str, cache: Path | None) -> Judgem
         packs = compiled_packs(question.question(cache))
         row = _find_row(with_doubts(fleet), key)
     deployment = derive(deployment_with_doubts(row, Source(question.inventory, None, f"key {row[KEY]}")))
-    reading = Reading(deployment, read=(), unread=())
+    reading = Reading(deployment, read=(), unread=(), waivers=read_row_waivers(row.get(TERMS)))
     judgement = check_reading(reading, question.question(cache), packs=packs, suggest_rule=False)
     if judgement.empty and not question.documents:
         # Unlike an empty file, an empty row is a system, and has an answer in the fleet's reports.
@@ -369,6 +383,8 @@ def make_answer_collector(
     if question.documents:
         if list_each:
             raise UsageError("`--answers` cannot be used with `--document`", hint="use only one of them")
+        if question.waivers:
+            raise UsageError("a fleet's waivers count only in its answers, and `--document` gives none", hint="leave out one of them")
         return None
     make_collector = partial(
         AnswerCollector,
@@ -378,6 +394,7 @@ def make_answer_collector(
         names_releases=names_releases,
         needs_rows=needs_rows,
         find_accepted=question.find_accepted,
+        known=question.known,
     )
     collector = make_collector(keys_max=NO_LIMIT) if list_each else make_collector(different_max=question.different_max)
     collector.overdue = question.overdue

@@ -118,7 +118,7 @@ def check_fleet(
             answer_writer.write(collector, bool(report.left_out))
         end_counter.count_paid_rows(collector)
         return FleetCheck(
-            where=asked.inventory,
+            where=asked.title,
             issuers=issuers,
             report=report,
             says=texts_by_clause,
@@ -193,7 +193,8 @@ def _open_frame(session: SparkSession, question: judging.FleetQuestion, cluster:
     from supportable.fleet.engines.spark_fleet import read_frame, send_table
 
     # Without a mapping, what this machine cannot find is normalised Parquet that only the cluster can reach.
-    if question.is_normalised or (question.mapping == judging.NORMAL and not question.further and not is_within_reach(question.inventory)):
+    is_alone = question.mapping == judging.NORMAL and not question.further and not question.waivers
+    if is_alone and (question.is_normalised or not is_within_reach(question.inventory)):
         local_file = Path(question.inventory)
         if cluster.here and local_file.exists():
             yield read_frame(session, local_file.absolute().as_uri()), None, local_file

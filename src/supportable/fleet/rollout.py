@@ -17,12 +17,13 @@ from supportable.change.sequence import make_changes
 from supportable.change.words import objections
 from supportable.errors import UsageError
 from supportable.evidence.read import Reading
-from supportable.facts.deployment import Deployment, derive
+from supportable.facts.deployment import derive
 from supportable.facts.fact import Source
 from supportable.facts.single_server import assume_single_server
 from supportable.fleet.inventory.doubts import with_doubts
 from supportable.fleet.judging import FleetQuestion, Progress, opened_fleet
 from supportable.fleet.rows.normal_form import KEY, deployment_with_doubts
+from supportable.fleet.rows.terms import TERMS, read_row_waivers
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 
@@ -68,8 +69,9 @@ def check_rollout(question: FleetQuestion, changes: Sequence[str], on_progress: 
                 deployment = assume_single_server(stated_deployment)
                 if deployment is not stated_deployment:
                     notes = [_SINGLE_SERVERS]
+                reading = Reading(deployment, read=(), unread=(), waivers=read_row_waivers(row.get(TERMS)))
                 try:
-                    outcomes[row_signature] = _check_system(deployment, changes, query, lambda query, _: packs_on(query))
+                    outcomes[row_signature] = _check_system(reading, changes, query, lambda query, _: packs_on(query))
                 except UsageError as error:
                     errors.append(error)
                     outcomes[row_signature] = Outcome(Effect.UNKNOWN, f"Unknown: {error.message}")
@@ -86,10 +88,10 @@ def _signature_without_names(row: Mapping[str, Any]) -> str:
     return repr({**row, KEY: None, "nodes": nodes})
 
 
-def _check_system(deployment: Deployment, changes: Sequence[str], question: PolicyQuery, packs_for: PacksFor) -> Outcome:
+def _check_system(reading: Reading, changes: Sequence[str], question: PolicyQuery, packs_for: PacksFor) -> Outcome:
     """Return the outcome of the changes that concern a system: a rollout neither replaces a product nor goes back to an earlier release."""
     applicable: list[str] = []
-    current, reading = deployment, Reading(deployment, read=(), unread=())
+    current = reading.deployment
     for change_text in changes:
         try:
             after, _, upgrades, _ = make_changes(current, [change_text], StateChecker(reading, question, packs_for))

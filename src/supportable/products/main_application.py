@@ -120,11 +120,11 @@ def _list_main_as_programs(deployment: Deployment) -> list[Program]:
         for node, view in zip(deployment.nodes, deployment.member_views(), strict=True):
             if WORKLOAD_RELEASE in view:
                 source = _find_source(deployment_of("", {**deployment.facts, **node.facts}))
-                programs.append(Program(applications.name_application(view), source, node=node.name))
+                programs.append(applications.write_program(view, source)._replace(node=node.name))
         return programs
     main = _read_main(deployment)
     if WORKLOAD_RELEASE in main:
-        return [Program(applications.name_application(main), _find_source(deployment))]
+        return [applications.write_program(main, _find_source(deployment))]
     if main.get(WORKLOAD_PRODUCT, OTHER) in (OTHER, ABSENT):
         return [Program(phrase.typed, phrase.source, version=str(main.get(VERSION, ""))) for phrase in list_names_of_other(deployment)]
     return [Program(name_of(WORKLOAD_PRODUCT, main[WORKLOAD_PRODUCT]), _find_source(deployment))]

@@ -149,9 +149,12 @@ def context_of(judgement: Judgement) -> RuleContext:
     return context._replace(read_by=frozenset(readers), as_of=judgement.as_of)
 
 
-def context_among_many(deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache) -> RuleContext:
-    """Return the context for one system of a fleet. It has no waivers, and needs strict verdicts only for the user's own packs."""
-    return context_for_packs(deployment, packs, applying=own_issuers_applying(deployment, packs), memory=memory)
+def context_among_many(
+    deployment: Deployment, packs: Sequence[Compiled], memory: SharedCache, waivers: Sequence[WaiverStatus] = ()
+) -> RuleContext:
+    """Return the context for one system of a fleet. It needs strict verdicts only for the user's own packs."""
+    applying = own_issuers_applying(deployment, packs, waivers)
+    return context_for_packs(deployment, packs, applying=applying, waivers=waivers, memory=memory)
 
 
 def own_issuers_applying(deployment: Deployment, packs: Sequence[Compiled], waivers: Sequence[WaiverStatus] = ()) -> Collection[str]:

@@ -28,6 +28,7 @@ from supportable.fleet import judging, on_spark
 from supportable.fleet.answered import NO_LIMIT, PLANS_MAX
 from supportable.fleet.inventory.formats.interrupts import cancel_queries_on_interrupt
 from supportable.fleet.left_out import LeftOut
+from supportable.fleet.reports.headline import describe_unapplied_terms
 from supportable.fleet.reports.text import introduce_check
 from supportable.fleet.undated_software import render_advice
 from supportable.formatting.numbers import many
@@ -95,7 +96,8 @@ def _normalise(options: argparse.Namespace) -> int:
     question = shared.read_inputs(options.inventories, options)._replace(packs=load_extra_packs(options), as_of=today(), known=today())
     report = judging.normalise(question, Path(options.output), pack_cache())
     counts = f"{many(report.deployments)} from {many(report.rows, 'row')}; {many(report.rows_set_aside, 'row')} skipped"
-    print_report("".join(f"{printable(line)}\n" for line in (f"{options.output}: {counts}", *report.omissions, *report.proposal)))
+    lines = [f"{options.output}: {counts}", *report.omissions, *describe_unapplied_terms(report), *report.proposal]
+    print_report("".join(f"{printable(line)}\n" for line in lines))
     return MET if report.deployments else NOTHING
 
 

@@ -154,6 +154,8 @@ def _make_sides(options: argparse.Namespace) -> tuple[judging.FleetQuestion, jud
     if options.known:
         earlier_known, later_known = Cutoff(earlier_known), Cutoff(later_known)
     first, *_ = shared.read_inputs([options.inventory, options.later or options.inventory], options).list_files()
+    if first.waivers:
+        raise UsageError("`fleet diff` takes no file of waivers", hint="add it to each side with `fleet normalise`")
     earlier = first._replace(
         documents=tuple(options.document),
         packs=load_extra_packs(options),

@@ -15,7 +15,9 @@ from pathlib import Path
 from supportable.cli.progress import draw_bar
 from supportable.cli.question import policy_query_arguments, read_policy_query
 from supportable.cli.terminal import print_report, set_progress, width
+from supportable.cli.waiver_paths import is_waiver_file
 from supportable.errors import UsageError, require_choice
+from supportable.evidence.read import read_evidence
 from supportable.files.save import save_text
 from supportable.fleet import judging
 from supportable.fleet.answered import NO_LIMIT, ProgressMessage
@@ -32,7 +34,7 @@ def inventory_argument(parser: argparse.ArgumentParser, *, several: bool = False
         metavar="INVENTORY",
         help="CSV, a workbook, Parquet, JSON or Ansible facts (a file, folder or glob), "
         "or a table: duckdb:FILE#TABLE, sqlite:FILE#TABLE, postgresql://...#TABLE"
-        + ("; several are joined by host name" if several else ""),
+        + ("; several are joined by host name, and a file of waivers may be among them" if several else ""),
     )
 
 
@@ -74,11 +76,16 @@ def _parse_limit(text: str) -> int:
 
 
 def read_inputs(paths: Sequence[str], options: argparse.Namespace) -> judging.FleetQuestion:
-    """Return the inventories, each with its mapping."""
+    """Return the inventories, each with its mapping, and the waivers in the other files."""
+    waiver_files = [path for path in paths if is_waiver_file(Path(path))]
+    paths = [path for path in paths if path not in waiver_files]
+    if not paths:
+        raise UsageError(f"`{waiver_files[0]}` has only waivers", hint="name the inventory too")
     if len(options.mapping) > len(paths):
         raise UsageError("there are more mappings than inventories", hint="give one `--mapping` for each, in the same order")
     first, *further = zip(paths, chain(map(Path, options.mapping), repeat(judging.NORMAL)), strict=False)
-    return judging.FleetQuestion(*first, further=tuple(further))
+    waivers = read_evidence(waiver_files).waivers if waiver_files else ()
+    return judging.FleetQuestion(*first, further=tuple(further), waivers=waivers)
 
 
 def fleet_question(options: argparse.Namespace) -> judging.FleetQuestion:

@@ -79,7 +79,7 @@ def forecast_fleet(question: FleetQuestion, until: str, on_progress: Progress, c
         end_counter.count_paid_rows(collector)
         unread_fleet = MappedFleet(fleet.inventory, fleet.mapping) if isinstance(fleet, MappedFleet) else fleet
         return results.FleetForecast(
-            where=question.inventory,
+            where=question.title,
             report=collector.add_unapplied_terms(fleet.report()) if collector else fleet.report(),
             issuers=with_findings(forecasts, issuers, rows_in_effect(unread_fleet, question.as_of), question.known),
             says=_clause_texts(issuers.values(), reasons),
@@ -212,7 +212,7 @@ def diff_fleets(
 
 def _answer_collector(side: FleetQuestion, chosen_packs: Sequence[Pack]) -> AnswerCollector:
     packs = prepare(chosen_packs, (), side.as_of, side.known)
-    return AnswerCollector(packs, side.as_of, keys_max=ROWS_COMPARED, different_max=side.different_max)
+    return AnswerCollector(packs, side.as_of, keys_max=ROWS_COMPARED, different_max=side.different_max, known=side.known)
 
 
 def _with_answers(

@@ -19,19 +19,19 @@ from supportable.answer.gate import group_with_accepted_risks
 from supportable.answer.groups import URGENT, Group
 from supportable.answer.output.notes import describe_undated
 from supportable.answer.sources import documents_of, rules_behind
+from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CORES, NODES
-from supportable.facts.terms import Term
 from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STATUSES, DeploymentAnswer, FleetAnswers, ProgressMessage, rank_counts
 from supportable.fleet.answers_counted import DeploymentGroup, Usage, count_answers, merge_causes
 from supportable.fleet.engines.answer_processes import answer_on_all_cores
 from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.row_digests import RowDigester
-from supportable.fleet.engines.term_sets import RowTerms, digest_terms, find_row_terms
+from supportable.fleet.engines.term_sets import RowTerms, digest_terms, find_row_terms, list_invalid_waivers
 from supportable.fleet.engines.unchecked_entries import UncheckedEntries
 from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
 from supportable.fleet.inventory.report import InventoryReport
-from supportable.fleet.rows.answers import TERM_SETS, Distribute, RowAnswerer, Rows
+from supportable.fleet.rows.answers import TERM_SETS, WAIVERS, Distribute, RowAnswerer, Rows
 from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX, deployment_with_doubts
 from supportable.fleet.rows.terms import TERMS
 from supportable.fleet.rows.unchecked import UNCHECKED, read_unchecked
@@ -40,6 +40,7 @@ from supportable.fleet.workbooks.system_names import list_machines, list_node_va
 from supportable.formatting.numbers import number
 from supportable.formatting.words import capitalised
 from supportable.policy.engine.compile import Compiled
+from supportable.policy.question import PolicyQuery
 from supportable.report.system_rows import ROWS_MAX, SystemRow, can_name_all_urgent, make_row
 
 LISTED_MAX = 5_000
@@ -77,15 +78,16 @@ class AnswerCollector:
         names_releases: bool = False,
         needs_rows: bool = True,
         find_accepted: FindAccepted | None = None,
+        known: str = "",
     ) -> None:
         """Keys are stored for up to `keys_max` rows. Nothing is answered above `different_max` distinct configurations.
 
-        `names_releases` and `needs_rows` are those of `RowAnswerer`.
+        `names_releases`, `needs_rows` and `known` are those of `RowAnswerer`.
         """
         self._packs, self._as_of, self._keys_max, self._different_max = packs, as_of, keys_max, different_max
         self._digester: RowDigester | None = None
         self._distribute, self._names_releases, self._needs_rows = distribute, names_releases, needs_rows
-        self._find_accepted = find_accepted
+        self._find_accepted, self._known = find_accepted, known or as_of
         self._unchecked_entries = UncheckedEntries(packs, as_of)
         self.too_many = False
         self.overdue = ""
@@ -98,8 +100,8 @@ class AnswerCollector:
         self._index_by_digest: dict[int, int] = {}
         self._indices_by_decision: dict[int, list[int]] = {}
         """The configurations that share a decision, by its digest."""
-        self._terms: dict[int, tuple[Term, ...]] = {}
-        """The terms of each configuration that has any."""
+        self._terms: dict[int, RowTerms] = {}
+        """The terms and waivers of each configuration that has any."""
         self._indices_with_terms: list[int] = []
         """The configuration of each of the `_row_terms`."""
         self._groups: list[DeploymentGroup] = []
@@ -149,7 +151,7 @@ class AnswerCollector:
         index_of_row = indices[digest_of_row]
         for place, terms in terms_by_row.items():
             self._indices_with_terms.append(int(index_of_row[place]))
-            self._terms[self._indices_with_terms[-1]] = terms.shared
+            self._terms[self._indices_with_terms[-1]] = terms
 
         self._label_column = next((name for name in batch.schema.names if name.endswith(LABEL_SUFFIX)), "")
         label = batch.column(self._label_column) if self._label_column else pyarrow.nulls(batch.num_rows)
@@ -198,7 +200,7 @@ class AnswerCollector:
         indices = (index for sharing in self._indices_by_decision.values() for index in sharing)
         by_index: dict[int, Answer] = {}
         on_progress(_describe_progress(0, total))
-        answerer = RowAnswerer(self._packs, self._as_of, names_releases=self._names_releases, needs_rows=self._needs_rows)
+        answerer = RowAnswerer(self._packs, self._as_of, self._known, names_releases=self._names_releases, needs_rows=self._needs_rows)
         with closing(self._distribute(answerer, self._chunks(), len(self._indices_by_decision))) as chunks:
             for answers in chunks:
                 for answer in answers:
@@ -219,7 +221,13 @@ class AnswerCollector:
             start += batch.num_rows
 
     def _with_term_sets(self, row: dict[str, Any], indices: Sequence[int]) -> dict[str, Any]:
-        return {**row, TERM_SETS: [self._terms[index] for index in indices]} if indices[0] in self._terms else row
+        if indices[0] not in self._terms:
+            return row
+        return {**row, TERM_SETS: [self._terms[index].shared for index in indices], WAIVERS: self.list_waivers(indices[0])}
+
+    def list_waivers(self, index: int) -> tuple[Waiver, ...]:
+        """Return the waivers of the deployments that have the answer at this index."""
+        return self._terms[index].waivers if index in self._terms else ()
 
     def list_answers_with_terms(self) -> Iterator[tuple[RowTerms, Answer | None]]:
         """Yield the terms of each deployment that has any, with its answer unless the answers were skipped."""
@@ -228,6 +236,9 @@ class AnswerCollector:
     def add_unapplied_terms(self, report: InventoryReport) -> InventoryReport:
         """Return the report on the inventory with the terms that changed nothing, in the order of their lines."""
         unapplied = [term for terms, answer in self.list_answers_with_terms() for term in terms.list_unapplied(answer)]
+        waivers = dict.fromkeys(waiver for terms in self._row_terms for waiver in terms.waivers)
+        packs = None if self.too_many else self._packs
+        unapplied += list_invalid_waivers(waivers, packs, PolicyQuery(as_of=self._as_of, known=self._known))
         unapplied += report.unapplied_terms
         unapplied.sort(key=lambda stated: (stated.term.source.file, stated.term.source.line or 0))
         return report._replace(unapplied_terms=tuple(unapplied))
@@ -245,11 +256,12 @@ class AnswerCollector:
 
     def example(self, index: int) -> Deployment:
         """Return a deployment that has the answer at this index."""
-        return deployment_with_doubts(row_at(self._examples, index))._replace(terms=self._terms.get(index, ()))
+        terms = self._terms[index].shared if index in self._terms else ()
+        return deployment_with_doubts(row_at(self._examples, index))._replace(terms=terms)
 
     def name_releases(self, indices: Sequence[int]) -> dict[int, Answer]:
         """Return the answers at some indexes again, with the releases to move to in their fixes."""
-        answerer = RowAnswerer(self._packs, self._as_of, names_releases=True)
+        answerer = RowAnswerer(self._packs, self._as_of, self._known, names_releases=True)
         rows = [self._with_term_sets(row_at(self._examples, index), [index]) for index in indices]
         return dict(zip(indices, answerer.answers(rows), strict=True))
 

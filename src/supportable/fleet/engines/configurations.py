@@ -15,6 +15,7 @@ from typing import Any, NamedTuple
 import numpy as np
 from numpy.typing import NDArray
 
+from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment, Listing
 from supportable.facts.fact import Source, Value
 from supportable.facts.field_names import NODES
@@ -70,6 +71,7 @@ class ConfigurationCollector:
         self.keys: list[list[str]] = []
         self.groups: list[Counter[str]] = []
         self.deployments: list[Deployment] = []
+        self.waivers: dict[int, tuple[Waiver, ...]] = {}
 
         self._keys_stored = 0
         self._item_numbers: dict[bytes, int] = {}
@@ -90,15 +92,18 @@ class ConfigurationCollector:
         for index in range(rows):
             places = {name: ordered.order[ordered.starts[index] : ordered.starts[index + 1]] for name, ordered in ordered_listings.items()}
             terms: tuple[Term, ...] = ()
+            waivers = terms_by_row[index].waivers if index in terms_by_row else ()
             if index in terms_by_row:
                 node_names = [ordered_listings[NODES].names[place] for place in places.get(NODES, ())]
                 terms = tuple(without_origin(term, node_names) for term in terms_by_row[index].stated)
             listing_parts = [ordered.parts[index] for ordered in ordered_listings.values()]
-            row_signature = b"".join([deployment_codes[index].tobytes(), *listing_parts, f"{doubts[index] or ''}{terms}".encode()])
+            texts = f"{doubts[index] or ''}{terms}{waivers}".encode()
+            row_signature = b"".join([deployment_codes[index].tobytes(), *listing_parts, texts])
             number = self.numbers.setdefault(row_signature, len(self.numbers))
             if number == len(self.counts):
                 places_in_row = {name: places[name] - ordered.starts[index] for name, ordered in ordered_listings.items()}
                 self._add_configuration(batch.slice(index, 1).to_pylist()[0], places_in_row, terms)
+                self.waivers[number] = waivers
             self.counts[number] += 1
             numbers[index] = number
             if len(self.keys[number]) < KEYS_MAX or self._keys_stored < NAMED_MAX:

@@ -4,8 +4,8 @@ If 40 clusters have a node with one release of an operating system, the end of t
 if it is still to come, and a `Problem` if it is past.
 
 A release reaches end of support even if its deployment is already unsupported or undecided. So each distinct release is judged once, in a
-made-up deployment that has nothing else, and by the vendors' life-cycle rules only. The ends of a release with a paid term are then
-taken from the answer of its deployment.
+made-up deployment that has nothing else, and by the vendors' life-cycle rules only. The ends of a release with a paid term or a waiver are
+then taken from the answer of its deployment.
 """
 
 from collections import Counter
@@ -16,7 +16,7 @@ from typing import Any
 from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
 from supportable.answer.assuming.oldest_node import find_own_facts, only_nodes
-from supportable.answer.endings import Ending, list_coming_ends, list_past_ends, list_system_ends, with_paid_ends
+from supportable.answer.endings import Ending, list_coming_ends, list_past_ends, list_system_ends, with_paid_ends, with_waived_ends
 from supportable.answer.judgement import make_judgement
 from supportable.answer.problem import Problem
 from supportable.answer.status import LIMITED
@@ -105,7 +105,8 @@ class EndOfSupportCounter:
             rows_by_end: dict[End, list[int]] = {}
             for row, key in enumerate(batch.column(normal_form.KEY).to_pylist()):
                 answer = answers.get(key)
-                for end_date in with_paid_ends(ends_by_row[row], answer) if answer else ends_by_row[row]:
+                ends = with_waived_ends(with_paid_ends(ends_by_row[row], answer), answer) if answer else ends_by_row[row]
+                for end_date in dict.fromkeys(ends):
                     rows_by_end.setdefault(end_date, []).append(row)
             self._count(batch, rows_by_end)
 

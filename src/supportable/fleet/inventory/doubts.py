@@ -22,19 +22,28 @@ from supportable.formatting.numbers import many
 
 def schema_with_doubts(fleet: MappedFleet | NormalFleet) -> Any:
     """Return the columns of the batches that `with_doubts` yields."""
-    if isinstance(fleet, NormalFleet):
-        return fleet.schema
-    terms = [TERMS] if fleet.mapping.term_names else []
-    return pyarrow.schema([*fleet.schema, *((name, pyarrow.string()) for name in (*terms, UNCHECKED, DOUBTS))])
+    added = [TERMS] if _needs_terms(fleet) else []
+    if isinstance(fleet, MappedFleet):
+        added += [UNCHECKED, DOUBTS]
+    return pyarrow.schema([*fleet.schema, *((name, pyarrow.string()) for name in added)])
+
+
+def _needs_terms(fleet: MappedFleet | NormalFleet) -> bool:
+    """Whether the column of terms must be added to the fleet's own."""
+    if isinstance(fleet, MappedFleet) and fleet.mapping.term_names:
+        return True
+    return fleet.tally.waivers is not None and TERMS not in fleet.schema.names
 
 
 def with_doubts(fleet: MappedFleet | NormalFleet) -> Iterator[Any]:
     """Yield the batches with the columns `|terms`, `|unchecked` and `|doubts`. A normalised file either has them already or needs none."""
     tally = fleet.tally
     for batch in fleet:
+        if _needs_terms(fleet):
+            batch = batch.append_column(TERMS, _write_terms(batch, tally))
+        if tally.waivers:
+            batch = tally.waivers.add_to(batch)
         if isinstance(fleet, MappedFleet):
-            if fleet.mapping.term_names:
-                batch = batch.append_column(TERMS, _write_terms(batch, tally))
             _add_undated_counts(batch, tally)
             batch = batch.append_column(UNCHECKED, _write_column(batch, tally.unchecked_by_key, write_unchecked))
             batch = batch.append_column(DOUBTS, _write_column(batch, tally.marks_by_key, lambda marks: " ".join(sorted(marks))))

@@ -11,14 +11,24 @@ from typing import Any, NamedTuple
 from urllib.parse import quote
 
 from supportable.evidence.readers.written.deployment_inference import infer_software
+from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment, Item, derive
-from supportable.facts.fact import ABSENT
-from supportable.facts.field_names import CLUSTER_SOFTWARE, EXTENDED_RELEASES, NODES, OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
+from supportable.facts.fact import ABSENT, Source
+from supportable.facts.field_names import (
+    APPLICATION_EXTENDED_SUPPORT,
+    CLUSTER_SOFTWARE,
+    EXTENDED_RELEASES,
+    NODES,
+    OS_RELEASE,
+    WORKLOAD_PRODUCT,
+    WORKLOAD_RELEASE,
+)
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.facts.identity import CLUSTER_NAME, DOMAIN, ClusterIdentity, compare_identities
 from supportable.facts.item_names import host_key
 from supportable.facts.programs import Program
 from supportable.facts.restating import list_details
+from supportable.facts.terms import Term, TermKind
 from supportable.fleet.answered import StatedTerm
 from supportable.fleet.inventory.doubts import schema_with_doubts, with_doubts
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS
@@ -30,7 +40,7 @@ from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.rows import normal_form
 from supportable.fleet.rows.normal_form import CONFLICT, DOUBTS, KEY, LABEL_SUFFIX
 from supportable.fleet.rows.programs import is_about_machine
-from supportable.fleet.rows.terms import TERMS, read_row_terms, write_row_terms
+from supportable.fleet.rows.terms import TERMS, read_row_terms, read_row_waivers, write_row_terms
 from supportable.fleet.rows.unchecked import UNCHECKED, UncheckedProgram, read_unchecked, write_unchecked
 from supportable.names import keys, name_of
 from supportable.products.main_application import read_program, without_main
@@ -89,7 +99,8 @@ class JoinedFleet(NormalFleet):
         return iter(self._batches)
 
     def report(self) -> InventoryReport:
-        return self._report
+        unmatched = tuple(self.tally.waivers.list_unmatched()) if self.tally.waivers else ()
+        return self._report._replace(unapplied_terms=(*self._report.unapplied_terms, *unmatched))
 
 
 def _read_parts(fleets: Mapping[str, MappedFleet | NormalFleet]) -> tuple[Any, list[_Part]]:
@@ -178,6 +189,7 @@ def _merge_parts(parts: Sequence[_Part], trusted_file: str) -> Cells:
     nodes: dict[str, Cells] = {name: {} for name in names}
     own: Cells = {}
     marks, programs, terms, unchecked = set[str](), set[Program](), [], set[UncheckedProgram]()
+    waivers: list[Waiver] = []
     for part in sorted(parts, key=lambda part: part.file != trusted_file):
         doubts = part.row.get(DOUBTS, "")
         deployment = _read_facts(part.row)
@@ -185,14 +197,18 @@ def _merge_parts(parts: Sequence[_Part], trusted_file: str) -> Cells:
         # An empty name stands for all nodes.
         scope = [name for name, _ in pairs] if 0 < len(pairs) < len(names) else [""]
         application = deployment.values.get(WORKLOAD_PRODUCT)
+        own_terms = list(read_row_terms(part.row.get(TERMS)))
         if any(scope) or application != own.get(WORKLOAD_PRODUCT, application):
+            own_terms += _list_purchases(deployment, part.file)
             deployment = without_main(deployment)  # A row has one main application, and that is on all nodes.
         marks.update(_fill(own, deployment, doubts), (mark for mark in doubts.split() if not normal_form.list_programs(mark)))
         for name, node in pairs:
             marks.update(_fill(nodes.setdefault(name, {}), next(new for new in deployment.nodes if new.name == node.name), doubts))
         for program, name in product((*deployment.programs, *normal_form.list_programs(doubts)), scope):
             programs.add(program._replace(node=program.node or name, source=normal_form.INVENTORY))
-        terms += [term._replace(node=term.node or name) for term, name in product(read_row_terms(part.row.get(TERMS)), scope)]
+        terms += [term._replace(node=term.node or name) for term, name in product(own_terms, scope)]
+        if not any(scope):  # The waiver of one machine does not cover its cluster.
+            waivers += read_row_waivers(part.row.get(TERMS))
         unchecked.update(read_unchecked(part.row.get(UNCHECKED)))
     for program in sorted(programs):
         place = "" if all(program._replace(node=name) in programs for name in nodes) else program.node
@@ -205,7 +221,7 @@ def _merge_parts(parts: Sequence[_Part], trusted_file: str) -> Cells:
     row = {name: cell for part in reversed(parts) for name, cell in part.row.items() if name.endswith(LABEL_SUFFIX)}
     row |= {name: cell for part in reversed(parts) for name, cell in part.row.items() if name.partition("|")[0] in LISTINGS}
     row |= {KEY: parts[0].row[KEY], NODES: [{"name": name, **_write_cells(values)} for name, values in nodes.items()] or None}
-    row |= {DOUBTS: " ".join(sorted(marks)) or None, TERMS: write_row_terms(terms) if terms else None}
+    row |= {DOUBTS: " ".join(sorted(marks)) or None, TERMS: write_row_terms(terms, waivers) if terms or waivers else None}
     row |= _write_cells(own) | {UNCHECKED: write_unchecked(unchecked) if unchecked else None}
     # One file may have the cluster, and another the operating system from which its software follows.
     if CLUSTER_SOFTWARE not in own and any(part.cluster_signs & own.keys() for part in parts):
@@ -213,6 +229,15 @@ def _merge_parts(parts: Sequence[_Part], trusted_file: str) -> Cells:
         if isinstance(software, str):
             row |= {CLUSTER_SOFTWARE: software, DOUBTS: " ".join(sorted({*marks, normal_form.INFERRED_MARK}))}
     return row
+
+
+def _list_purchases(deployment: Deployment, file: str) -> Iterator[Term]:
+    """Yield the extended support of the main application as terms, which still count once it is a program."""
+    for node, facts in zip(deployment.nodes, deployment.member_views(), strict=True):
+        offer = facts.get(APPLICATION_EXTENDED_SUPPORT)
+        if isinstance(offer, str) and WORKLOAD_RELEASE in facts:
+            words, release = name_of(APPLICATION_EXTENDED_SUPPORT, offer), name_of(WORKLOAD_RELEASE, facts[WORKLOAD_RELEASE])
+            yield Term(TermKind.PAID, words, Source(file), subject=release, node=node.name if len(deployment.nodes) > 1 else "")
 
 
 def _read_facts(row: Cells) -> Deployment:

@@ -21,6 +21,7 @@ from supportable.facts.terms import Term
 from supportable.files.yaml_text import key_text
 from supportable.fleet.advised import AdvisedNote
 from supportable.fleet.answered import StatedTerm, rank_counts
+from supportable.fleet.inventory.waivers import FleetWaivers
 from supportable.fleet.left_out import LeftOut
 from supportable.fleet.rows.normal_form import CONFIGURED_MARK, INFERRED_MARK, INSTANCE_FIELDS, assumption_in, has_instances
 from supportable.fleet.rows.unchecked import Reason, UncheckedProgram
@@ -124,7 +125,7 @@ class InventoryReport(NamedTuple):
     left_out: tuple[LeftOut, ...] = ()
     """The parts that were not checked, without those that the user left out by naming another. Their texts are among the `omissions`."""
     unapplied_terms: tuple[StatedTerm, ...] = ()
-    """The purchases and accepted risks that changed nothing. They are added once the answers are known."""
+    """The purchases, accepted risks and waivers that changed nothing. Most are added once the answers are known."""
     joining: Joining | None = None
 
 
@@ -143,6 +144,7 @@ class InventoryTally:
         self.unread_parts: list[str] = []
         """Sentences about the sheets and columns with releases that the mapping does not read."""
         self.left_out: list[LeftOut] = []
+        self.waivers: FleetWaivers | None = None
         self.empty_cluster_note = ""
         """A sentence on how empty cells in the cluster column were read."""
         self.first_mention_by_column: dict[str, str] = {}
@@ -305,6 +307,7 @@ def make_report(tally: InventoryTally) -> InventoryReport:
         configured_only=marks[CONFIGURED_MARK],
         assumptions=tuple(filter(None, [tally.empty_cluster_note, *_describe_assumptions(marks)])),
         left_out=tuple(tally.left_out),
+        unapplied_terms=tuple(tally.waivers.list_unmatched()) if tally.waivers else (),
         omissions=(*left_out_texts, *tally.unread_parts, *_describe_omissions(tally), *tally.secrets),
     )
 

@@ -117,7 +117,7 @@ def _list_systems(collector: AnswerCollector, planned_systems: Sequence[PlannedS
 def _make_scope(question: FleetQuestion, planning: Planning, requirements: RequirementSet) -> PlanScope:
     request = planning.request
     return PlanScope(
-        inventory=question.inventory,
+        inventory=question.title,
         level=request.level.word,
         as_of=question.as_of,
         until=planning.until,

@@ -12,6 +12,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.evaluation.same_facts import identify_facts
 from supportable.errors import SupportableError
+from supportable.evidence.waiver import Waiver
 from supportable.facts import vocabulary
 from supportable.facts.catalogue import Vocabulary
 from supportable.facts.deployment import Deployment
@@ -37,11 +38,13 @@ class Unplanned(NamedTuple):
 
     deployment: Deployment
     answer: Answer | None
+    waivers: tuple[Waiver, ...]
 
 
 def plan_on_all_cores(
     planning: Planning,
     deployments: Mapping[int, Deployment],
+    waivers: Mapping[int, tuple[Waiver, ...]],
     find_answer: Callable[[int], Answer | None],
     on_progress: Callable[[str], None],
 ) -> dict[int, ConfigurationPlan]:
@@ -58,7 +61,8 @@ def plan_on_all_cores(
         while start < len(batches):
             # Chunks shrink towards the end, so that all workers finish together.
             size = min(_CHUNK_BATCHES_MAX, 1 + (len(batches) - start) // (4 * usable_cores()))
-            yield [Unplanned(deployments[index], find_answer(index)) for batch in batches[start : start + size] for index in batch]
+            indices = chain.from_iterable(batches[start : start + size])
+            yield [Unplanned(deployments[index], find_answer(index), waivers[index]) for index in indices]
             start += size
 
     # A cost model that came through a pipe cannot be read again.
@@ -69,7 +73,7 @@ def plan_on_all_cores(
     with closing(run_in_workers(Planner(planning), list_chunks(), workers_max=workers_max)) as results:
         for index, plan in zip(chain.from_iterable(batches), chain.from_iterable(results), strict=True):
             # Repeating a plan that failed raises its error in this process.
-            plans[index] = plan or plan_configuration(planning, deployments[index], find_answer(index))
+            plans[index] = plan or plan_configuration(planning.with_waivers(waivers[index]), deployments[index], find_answer(index))
             on_progress(ProgressMessage(f"{number(len(plans))} of {number(total)} distinct configurations planned", len(plans), total))
     return plans
 
@@ -87,9 +91,9 @@ class Planner(NamedTuple):
     def answers(self, chunk: Sequence[Unplanned]) -> list[ConfigurationPlan | None]:
         """Return each plan, or `None` in place of an error."""
         plans: list[ConfigurationPlan | None] = []
-        for deployment, answer in chunk:
+        for deployment, answer, waivers in chunk:
             try:
-                plans.append(plan_configuration(self.planning, deployment, answer))
+                plans.append(plan_configuration(self.planning.with_waivers(waivers), deployment, answer))
             except SupportableError:
                 plans.append(None)
         return plans

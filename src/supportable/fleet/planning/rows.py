@@ -73,7 +73,8 @@ class GroupedRows:
         found = self._grouping
         numbers = range(len(found.counts))
         most_common = sorted(numbers, key=lambda number: (-found.counts[number], found.keys[number]))[:limit]
-        plans = plan_on_all_cores(self._planning, {number: found.deployments[number] for number in most_common}, find_answer, on_progress)
+        deployments = {number: found.deployments[number] for number in most_common}
+        plans = plan_on_all_cores(self._planning, deployments, found.waivers, find_answer, on_progress)
         for number in numbers - plans.keys():
             plans[number] = with_urgent_work(ConfigurationPlan(Outcome.NOT_SEARCHED), find_answer(number), self._planning.until)
         return [Configuration(plans[number], found.counts[number], found.keys[number], found.groups[number]) for number in numbers]

@@ -239,10 +239,11 @@ def describe_skipped_rows(report: Any) -> str | None:
 
 
 def describe_unapplied_terms(report: Any) -> Iterator[str]:
-    """Yield a sentence for each reason why purchases or accepted risks changed nothing, with their lines."""
+    """Yield a sentence for each reason why purchases, accepted risks or waivers changed nothing, with their lines."""
     lines: dict[tuple[str, str, str], dict[str, None]] = {}
     for key, term, reason in report.unapplied_terms:
-        lines.setdefault((term.source.file, term.words, reason), {})[f"line {term.source.line} ({key})"] = None
+        place = f"line {term.source.line} ({key})" if key else f"line {term.source.line}"
+        lines.setdefault((term.source.file, term.words, reason), {})[place] = None
     for (file, words, reason), places in lines.items():
         where = f"`{words}` in {file}" if words else file
         yield f"Not applied: {where} {joined(shortened(list(places), _LINES_SHOWN))}: {reason.removesuffix('.')}."

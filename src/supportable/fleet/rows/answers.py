@@ -14,6 +14,7 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.make import decide_in_context
 from supportable.answer.steps.decide import with_terms
 from supportable.answer.steps.put_into_words import put_into_words
+from supportable.evidence.waiver import Waiver
 from supportable.facts import vocabulary
 from supportable.facts.catalogue import Vocabulary
 from supportable.facts.deployment import Deployment, derive
@@ -21,21 +22,29 @@ from supportable.fleet.rows.normal_form import deployment_with_doubts, describe_
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.engine.compile import Compiled, compile_pack
 from supportable.policy.engine.prechecks import build_prechecks, facts_for_selection
+from supportable.policy.engine.topics import add_topic_packs
+from supportable.policy.question import PolicyQuery
+from supportable.verdict.waivers import WaiverStatus, check_waivers
 
 Rows = Sequence[Mapping[str, Any]]
 TERM_SETS = "|term sets"
 """An optional key of a row: the terms of several systems that have its facts. All have the same outlines, and so share one decision."""
+WAIVERS = "|waivers"
+"""Another such key: the waivers that these systems have."""
 
 
 class RowAnswerer:
     """Answers rows by some packs on one date. An answer does not depend on which rows were answered before."""
 
-    def __init__(self, packs: Sequence[Compiled], as_of: str, *, names_releases: bool = False, needs_rows: bool = True) -> None:
+    def __init__(
+        self, packs: Sequence[Compiled], as_of: str, known: str = "", *, names_releases: bool = False, needs_rows: bool = True
+    ) -> None:
         """With `names_releases`, the fixes of urgent systems name the releases to move to, as `check` does.
 
         Without `needs_rows`, the stack and the blind spots of most unsupported systems are incomplete, which saves time.
+        A waiver that was granted after the day `known` does not count.
         """
-        self._packs, self._as_of = packs, as_of
+        self._packs, self._as_of, self._known = packs, as_of, known or as_of
         self.names_releases, self._needs_rows = names_releases, needs_rows
         self._prechecks = build_prechecks([pack.pack for pack in packs])
         self._placeholders = [self._prechecks.make_placeholder(at, partial(packs.__getitem__, at)) for at in range(len(packs))]
@@ -49,7 +58,7 @@ class RowAnswerer:
     def portable(self) -> PortableAnswerer:
         """Return what another process needs to give the same answers."""
         packs = tuple(compiled.pack for compiled in self._packs)
-        return PortableAnswerer(vocabulary.added_vocabularies(), packs, self._as_of, self.names_releases, self._needs_rows)
+        return PortableAnswerer(vocabulary.added_vocabularies(), packs, self._as_of, self.names_releases, self._needs_rows, self._known)
 
     def _answer(self, row: Mapping[str, Any]) -> Iterator[Answer]:
         deployment = deployment_with_doubts(row)
@@ -58,15 +67,26 @@ class RowAnswerer:
             self._shared_cache, self._packs_by_outcomes = SharedCache(), {}
         deployment = derive(deployment._replace(terms=term_sets[0]))
         packs = self._packs_for(deployment)
-        context_for = partial(context_among_many, packs=packs, memory=self._shared_cache)
+        waivers = self._check_waivers(row[WAIVERS], deployment) if row.get(WAIVERS) else ()
+        context_for = partial(context_among_many, packs=packs, memory=self._shared_cache, waivers=waivers)
         # Rows without programs all differ in their facts.
-        sharing_key = tuple(packs) if deployment.programs and not deployment.terms else None
+        sharing_key = tuple(packs) if deployment.programs and not deployment.terms and not waivers else None
         decision = decide_in_context(
-            deployment, context_for, as_of=self._as_of, names_releases=self.names_releases, needs_rows=self._needs_rows, sharing=sharing_key
+            deployment,
+            context_for,
+            as_of=self._as_of,
+            names_releases=self.names_releases,
+            needs_rows=self._needs_rows,
+            sharing=sharing_key,
+            waivers=waivers,
         )
         for terms in term_sets:
             answer = put_into_words(with_terms(decision, terms))
             yield answer._replace(typed_words=answer.typed_words._replace(understood=()))  # No report of a fleet shows that.
+
+    def _check_waivers(self, waivers: Sequence[Waiver], deployment: Deployment) -> tuple[WaiverStatus, ...]:
+        packs = [compiled.pack for compiled in add_topic_packs(self._packs, deployment)]
+        return check_waivers(waivers, packs, deployment.name, PolicyQuery(as_of=self._as_of, known=self._known))
 
     def _packs_for(self, deployment: Deployment) -> list[Compiled]:
         """Return the packs, with a placeholder for each in which no clause can apply, as in `check`."""
@@ -86,12 +106,13 @@ class PortableAnswerer(NamedTuple):
     as_of: str
     names_releases: bool = False
     needs_rows: bool = True
+    known: str = ""
 
     def opened(self) -> RowAnswerer:
         """Add the fields of the user's packs to this process, and compile the packs."""
         vocabulary.add_vocabularies(self.vocabularies)
         packs = [compile_pack(pack) for pack in self.packs]
-        return RowAnswerer(packs, self.as_of, names_releases=self.names_releases, needs_rows=self.needs_rows)
+        return RowAnswerer(packs, self.as_of, self.known, names_releases=self.names_releases, needs_rows=self.needs_rows)
 
 
 Distribute = Callable[[RowAnswerer, Iterable[Rows], int], Generator[list[Answer]]]

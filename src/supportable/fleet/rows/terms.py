@@ -1,4 +1,4 @@
-"""The paid support and the accepted risks of a row (`facts/terms.py`), which the normal form has as JSON in the column `|terms`.
+"""The paid support, accepted risks (`facts/terms.py`) and waivers of a row, which the normal form has as JSON in the column `|terms`.
 
 >>> from supportable.facts.terms import TermKind
 >>> read_row_terms(write_row_terms([Term(TermKind.PAID, "ELS", Source("a.csv", 2), "2027-06-30")]))[0].until
@@ -6,29 +6,43 @@
 """
 
 import json
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
+from contextlib import contextmanager
 from datetime import date
 
 from supportable.errors import InventoryError
+from supportable.evidence.waiver import Waiver, waiver_from
 from supportable.facts.fact import Source
 from supportable.facts.field_names import NODES
 from supportable.facts.item_names import item_key, placeholder_name
 from supportable.facts.snapshot import plain_term, term_from
-from supportable.facts.terms import Term
+from supportable.facts.terms import Term, TermKind
 
 TERMS = "|terms"
 
 
-def write_row_terms(terms: Iterable[Term]) -> str:
+def write_row_terms(terms: Iterable[Term], waivers: Iterable[Waiver] = ()) -> str:
     """Return the cell of the column `TERMS`."""
-    return json.dumps([plain_term(term) for term in terms])
+    return json.dumps([*map(plain_term, terms), *({"kind": TermKind.WAIVER, "waiver": waiver._asdict()} for waiver in waivers)])
 
 
 def read_row_terms(cell: str | None) -> tuple[Term, ...]:
-    """Return the terms in such a cell."""
-    try:
-        terms = map(term_from, json.loads(cell or "[]"))
+    """Return the purchases and accepted risks in such a cell."""
+    with _refuse_damaged_cell():
+        terms = [term_from(entry) for entry in json.loads(cell or "[]") if entry["kind"] != TermKind.WAIVER]
         return tuple(term._replace(until=term.until and date.fromisoformat(term.until).isoformat()) for term in terms)
+
+
+def read_row_waivers(cell: str | None) -> tuple[Waiver, ...]:
+    """Return the waivers in such a cell. They are this row's own, so they name no deployments."""
+    with _refuse_damaged_cell():
+        return tuple(waiver_from(entry["waiver"]) for entry in json.loads(cell or "[]") if entry["kind"] == TermKind.WAIVER)
+
+
+@contextmanager
+def _refuse_damaged_cell() -> Iterator[None]:
+    try:
+        yield
     except ValueError, TypeError, KeyError:
         message = f"the column `{TERMS}` of the normalised inventory is damaged"
         raise InventoryError(message, hint="write the file again with `supportable fleet normalise`") from None

@@ -14,6 +14,7 @@ from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.recommendation import YEARS
 from supportable.errors import unknown_word
 from supportable.evidence.read import Reading
+from supportable.evidence.waiver import Waiver
 from supportable.facts.builds import CUMULATIVE_UPDATE
 from supportable.facts.dates import years_after
 from supportable.facts.deployment import Deployment
@@ -66,7 +67,11 @@ class SharedWork:
         self.selected_packs = [compiled for compiled in self.packs.today if not request.issuers or compiled.pack.issuer in request.issuers]
         self.issuers = tuple(dict.fromkeys(compiled.pack.issuer for compiled in self.selected_packs))
 
-        # Caches. `scope.py` fills the first two, `make.py` the third, and `paid_terms.py` the fourth.
+        self._last_with_waivers: dict[tuple[Waiver, ...], Self] = {}
+        self._start_caches()
+
+    def _start_caches(self) -> None:
+        # `scope.py` fills the first two, `make.py` the third, and `paid_terms.py` the fourth.
         self.requirement_sets: dict[Hashable, DatedRequirements] = {}
         self.expiry_finders: dict[Hashable, ExpiryFinder] = {}
         self.main_plans: dict[Hashable, Planned] = {}
@@ -82,6 +87,18 @@ class SharedWork:
             # The compiled requirements include the `--want` values.
             other.requirement_sets, other.expiry_finders = {}, {}
         return other
+
+    def with_waivers(self, waivers: tuple[Waiver, ...]) -> Self:
+        """Return the work for the systems of a fleet that have these waivers. It shares the packs and prices, but no result."""
+        if not waivers:
+            return self
+        if waivers not in self._last_with_waivers:
+            other = copy(self)
+            other._only_for = Reading(Deployment(""), read=(), unread=(), waivers=waivers)
+            other._start_caches()
+            self._last_with_waivers.clear()
+            self._last_with_waivers[waivers] = other
+        return self._last_with_waivers[waivers]
 
     @property
     def whole(self) -> tuple[Pack, ...]:

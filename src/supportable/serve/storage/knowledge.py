@@ -16,7 +16,7 @@ from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple
 
 from supportable.evidence.read import Reading
-from supportable.evidence.waiver import Ending, Waiver
+from supportable.evidence.waiver import waiver_from
 from supportable.facts.assembly import merge_observations
 from supportable.facts.deployment import Deployment
 from supportable.facts.extras import EvidenceExtras
@@ -129,7 +129,7 @@ def evidence_to_json(evidence: StoredEvidence) -> str:
         "more_unread": evidence.more_unread + len(reading.unread[FILES_LISTED:]),
         "silent": reading.silent,
         "unrecognised": [(entry.field, entry.reason, entry.source, entry.item, entry.typed, entry.is_newer) for entry in unrecognised],
-        "waivers": list(map(_store_waiver, reading.waivers)),
+        "waivers": [waiver._asdict() for waiver in reading.waivers],
         "nobody_knows": evidence.marked_unknown,
     }
     optional = {
@@ -194,7 +194,7 @@ def evidence_from_json(text: str) -> StoredEvidence:
     words = tuple(phrase for phrase in words if phrase not in instances)
     converted = (write_program(dict(phrase.values), phrase.source._replace(place=None)) for phrase in instances)
     deployment = deployment.with_programs((*deployment.programs, *converted))
-    waivers = tuple(map(_load_waiver, plain["waivers"]))
+    waivers = tuple(map(waiver_from, plain["waivers"]))
     dates = collection_dates.parse_stored_dates(plain.get("collected", ()))
     losses = collection_dates.parse_stored_losses(plain.get("lost", ()))
     collected = collection_dates.with_set_aside((*dates, *losses), plain.get("set_aside", ()))
@@ -265,40 +265,6 @@ def _load_phrase(stored: list[Any], written_for: Mapping[str, str]) -> ParsedPhr
         field=written_for.get(words, ""),
         warning="".join(optional[:1]),
         disputed="".join(optional[1:]),
-    )
-
-
-def _store_waiver(waiver: Waiver) -> dict[str, object]:
-    return {
-        "clause": waiver.clause,
-        "issuer": waiver.issuer,
-        "reference": waiver.reference,
-        "approver": waiver.approver,
-        "reason": waiver.reason,
-        "granted": waiver.granted,
-        "until": waiver.until,
-        "ending": waiver.ending,
-        "clause_digest": waiver.clause_digest,
-        "deployments": waiver.deployments,
-        "leaves": waiver.leaves,
-        "source": waiver.source,
-    }
-
-
-def _load_waiver(stored: Mapping[str, Any]) -> Waiver:
-    return Waiver(
-        clause=stored["clause"],
-        issuer=stored["issuer"],
-        reference=stored["reference"],
-        approver=stored["approver"],
-        reason=stored["reason"],
-        granted=stored["granted"],
-        until=stored["until"],
-        ending=Ending(*stored["ending"]),
-        clause_digest=stored["clause_digest"],
-        deployments=tuple(stored["deployments"]),
-        leaves=stored["leaves"],
-        source=Source(*stored["source"]),
     )
 
 
