@@ -2,9 +2,9 @@
 
 from collections.abc import Iterable, Iterator
 
+from supportable.answer.caveats import End
 from supportable.answer.evaluation.context import RuleContext
 from supportable.answer.evaluation.outcomes import ClauseOutcome
-from supportable.answer.life_cycle.end_dates import EndDate
 from supportable.answer.parts import PassedCheck
 from supportable.answer.problems.failures import Failure, describe_failure
 from supportable.evidence.waiver import Waiver
@@ -45,13 +45,12 @@ def waived_checks(context: RuleContext, strict_outcomes: Iterable[ClauseOutcome]
             yield PassedCheck(issuer=outcome.pack.issuer, clause=outcome.clause.id, text=text, by_waiver=True)
 
 
-def postponed_checks(context: RuleContext, end_dates: Iterable[EndDate]) -> Iterator[PassedCheck]:
-    """Yield each end that lies ahead, and that a waiver postpones."""
-    for end in end_dates:
-        if regular := end.postponed:
-            waiver = context.waived[regular.clause]
-            text = f"{_describe_waiver(waiver)}: On {day_in_words(regular.day)}, {regular.text}."
-            yield PassedCheck(issuer=waiver.issuer, clause=regular.clause, text=text, by_waiver=True)
+def postponed_checks(context: RuleContext, postponed: Iterable[End]) -> Iterator[PassedCheck]:
+    """Yield a check for each end that lies ahead, and that a waiver postpones."""
+    for end in postponed:
+        waiver = context.waived[end.clause]
+        text = f"{_describe_waiver(waiver)}: On {day_in_words(end.day)}, {end.text}."
+        yield PassedCheck(issuer=waiver.issuer, clause=end.clause, text=text, by_waiver=True)
 
 
 def _describe_waiver(waiver: Waiver) -> str:

@@ -326,11 +326,11 @@ def _list_waiver_ends(assessment: RuleEvaluation) -> tuple[End, ...]:
 
 def _list_waived_checks(assessment: RuleEvaluation) -> tuple[PassedCheck, ...]:
     checks = list(waived_checks(assessment.context, assessment.evaluated.strict))
-    checks += postponed_checks(assessment.context, assessment.end_dates if assessment.context.waived else ())
     for program in assessment.ruled_programs:
         own_rules = [outcome for outcome in program.assessment.evaluated.strict if outcome.clause.id in program.row.clauses]
         checks += waived_checks(program.assessment.context, own_rules)
-        checks += postponed_checks(program.assessment.context, program.end_dates)
+    if assessment.context.waived:
+        checks += postponed_checks(assessment.context, (end.postponed for end in assessment.end_dates_with_programs if end.postponed))
     return tuple(dict.fromkeys(checks))
 
 
