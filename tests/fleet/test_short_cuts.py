@@ -9,6 +9,7 @@ import pytest
 from shipped import CACHE
 from supportable.answer import assessment
 from supportable.fleet import judging
+from supportable.fleet.planning import make, processes
 from supportable.fleet.planning.configuration_plans import plan_configuration
 from supportable.fleet.rows.answers import RowAnswerer
 from supportable.fleet.rows.normal_form import DOUBTS, deployment_with_doubts, program_mark
@@ -97,3 +98,19 @@ def test_an_appliance_shares_nothing_with_a_machine_that_has_no_operating_system
     packs = compiled_packs(QUESTION)
 
     assert RowAnswerer(packs, DAY).answers(rows) == [RowAnswerer(packs, DAY).answers([row])[0] for row in rows]
+
+
+@pytest.mark.parametrize(("storage", "topics"), [("", set()), ("iSCSI", {"uses.iscsi"})])
+def test_plans_leave_out_the_rules_on_topics_that_no_system_uses(tmp_path, monkeypatch, storage, topics):
+    planned_with = []
+
+    def record_topics(planning, *arguments):
+        planned_with.append(set(planning.topics))
+        return plan_configuration(planning, *arguments)
+
+    monkeypatch.setattr(processes, "plan_configuration", record_topics)
+    (tmp_path / "a.csv").write_text(f"Host,OS,Application,Storage\na,Windows Server 2016,SQL Server 2017,{storage}\n")
+    question = judging.FleetQuestion(str(tmp_path / "a.csv"), as_of=DAY, known=DAY)
+    make.plan_fleet(question, Request(), None, lambda _: None, CACHE)
+
+    assert planned_with == [topics]

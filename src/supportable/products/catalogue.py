@@ -110,6 +110,7 @@ def find_release(name: str, *, is_software: bool = False) -> Release | None:
     return None if listed is None or listed.product.has_rules else listed
 
 
+@partial(per_catalogue, maxsize=16384)
 def find_listed_release(name: str, version: str = "", *, is_software: bool = False) -> Release | None:
     """Return the release in a name as people write it, as Windows lists it, or as a package. `version` is a column of its own."""
     match = load_table().match(name, version, is_software=is_software)

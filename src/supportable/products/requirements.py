@@ -8,8 +8,10 @@
 
 from collections.abc import Iterator
 from enum import IntEnum, auto
+from functools import partial
 from typing import NamedTuple
 
+from supportable.facts.catalogue import per_catalogue
 from supportable.formatting.words import joined
 from supportable.products.catalogue import Release, find_listed_release, find_product, find_role
 from supportable.products.ends import WINDOWS
@@ -26,6 +28,7 @@ class Category(IntEnum):
     APPLICATION = auto()
 
 
+@partial(per_catalogue, maxsize=16384)
 def find_category(name: str) -> Category:
     """Return the category of a program. One that we do not know may use any other, so it is an application."""
     release = find_listed_release(name, is_software=True)

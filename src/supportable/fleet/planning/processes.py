@@ -15,7 +15,7 @@ from supportable.errors import SupportableError
 from supportable.evidence.waiver import Waiver
 from supportable.facts import vocabulary
 from supportable.facts.catalogue import Vocabulary
-from supportable.facts.deployment import Deployment
+from supportable.facts.deployment import Deployment, derive
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_PRODUCT, WORKLOAD_RELEASE
 from supportable.fleet.answered import ProgressMessage
 from supportable.fleet.engines.answer_processes import run_in_workers
@@ -24,6 +24,7 @@ from supportable.fleet.planning.configuration_plans import ConfigurationPlan, pl
 from supportable.formatting.numbers import number
 from supportable.plan.make import Planning
 from supportable.plan.stages.request import Request
+from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
 
 PLANS_PER_WORKER_MIN = 40
@@ -50,6 +51,9 @@ def plan_on_all_cores(
 ) -> dict[int, ConfigurationPlan]:
     """Return the plan of each configuration by its number. The first call of `find_answer` is slow, so the workers start before it."""
     total = len(deployments)
+    # A column of applications could state dozens of topics, such as NFS. Rules on those that no row states would only slow each plan.
+    topics = {topic for deployment in deployments.values() for topic in topics_of(derive(deployment))}
+    planning = planning.with_topics(topics)
     # Configurations that differ only in their programs share their main plan, if the same process gets them. Similar ones share much.
     by_facts: dict[Hashable, list[int]] = {}
     for index in sorted(deployments, key=lambda index: _name_stack(deployments[index])):

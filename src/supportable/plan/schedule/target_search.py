@@ -5,6 +5,7 @@ A search returns the cheapest values that meet today's clauses and, with a `Long
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence, Set
+from functools import cache, partial
 from typing import NamedTuple
 
 from supportable.answer.evaluation.required_questions import fields_required
@@ -95,6 +96,7 @@ class TargetSearch:
         self.blockers: frozenset[str] = frozenset()
         """Clauses that may keep failing, because no change resolves them."""
         self._runs: dict[object, Outcomes] = {}
+        self._find_exceptions = cache(partial(build_search_exceptions, baseline))
 
     def exclude_changes(self, fact_refs: Iterable[FactRef]) -> None:
         """Make later searches leave these facts as they are."""
@@ -190,7 +192,7 @@ class TargetSearch:
     def _build_exceptions(
         self, requirement_set: RequirementSet, inconclusive: frozenset[str], may_fail: frozenset[str] = frozenset()
     ) -> SearchExceptions:
-        exceptions = build_search_exceptions(self.baseline, requirement_set)
+        exceptions = self._find_exceptions(requirement_set)
         return exceptions._replace(
             may_stay_unknown=exceptions.may_stay_unknown | _numbers_of(inconclusive, requirement_set),
             lifted=exceptions.lifted | _numbers_of(may_fail, requirement_set),

@@ -45,7 +45,6 @@ class SharedWork:
     def __init__(self, request: Request, question: PolicyQuery, *, topics: Collection[str] = (), only_for: Reading | None = None) -> None:
         """`topics` are those that any of the systems states. If the plans are `only_for` one system, its waivers count."""
         self.request, self.question, self._only_for = request, question, only_for
-        self.topics = with_quotients(topics)
         self.asides = only_for.asides if only_for else NO_EXTRAS
         """What the evidence holds besides the system's facts, such as servers outside the cluster."""
         self.until = request.until or years_after(question.as_of, YEARS)
@@ -55,8 +54,15 @@ class SharedWork:
         model = with_wanted_successor(model, request.want.get(OS_RELEASE, ()))
         if CUMULATIVE_UPDATE not in (*request.want, *request.allow):
             model = without_unknown_updates(model)
+        self._model_without_rules = model
+        self._load_rules(topics)
+
+    def _load_rules(self, topics: Collection[str]) -> None:
+        """Load the packs with their rules on these topics, and start all that follows from them anew."""
+        request, only_for, model = self.request, self._only_for, self._model_without_rules
+        self.topics = with_quotients(topics)
         about = only_for.deployment if only_for and not _may_involve_other_vendors(only_for, model) else None
-        self.packs = PacksByDay(question, self.topics, about)  # It loads only the packs that apply to `about`, or else all.
+        self.packs = PacksByDay(self.question, self.topics, about)  # It loads only the packs that apply to `about`, or else all.
         model = with_releases(model, (compiled.pack for compiled in self.packs.today))
         self.model = with_topic_moves(model, self.topics, (pack.whole for pack in self.packs.dated()))
 
@@ -78,6 +84,12 @@ class SharedWork:
         self.paid_plans: dict[Hashable, Planned] = {}
         self._answers: dict[Hashable, SharedAnswers] = {}
         self._evaluator_factories: dict[Hashable, partial[ResultEvaluator]] = {}
+
+    def with_topics(self, topics: Collection[str]) -> Self:
+        """Return the same request for systems that state only these topics."""
+        other = copy(self)
+        other._load_rules(topics)
+        return other
 
     def with_request(self, request: Request) -> Self:
         """Return the same work for a request with other limits. Its level, prices and last day must be the same."""
