@@ -15,6 +15,8 @@ from supportable.fleet.rows.answers import RowAnswerer
 from supportable.fleet.rows.normal_form import DOUBTS, deployment_with_doubts, program_mark
 from supportable.plan.make import Planning
 from supportable.plan.stages.request import Request
+from supportable.policy.engine.compile import _CodeWriter, compile_pack
+from supportable.policy.engine.topics import compiled_with_topics
 from supportable.policy.load import compiled_packs
 from supportable.policy.question import PolicyQuery
 
@@ -114,3 +116,15 @@ def test_plans_leave_out_the_rules_on_topics_that_no_system_uses(tmp_path, monke
     make.plan_fleet(question, Request(), None, lambda _: None, CACHE)
 
     assert planned_with == [topics]
+
+
+def test_a_pack_with_topics_is_compiled_only_when_it_runs(monkeypatch):
+    packs, compiled_ids, write = compiled_packs(QUESTION), [], _CodeWriter.write
+    monkeypatch.setattr(_CodeWriter, "write", lambda writer: compiled_ids.append(id(writer)) or write(writer))
+    changed = next(new for old, new in zip(packs, compiled_with_topics(packs, {"uses.nfs"}), strict=True) if new is not old)
+    assert not compiled_ids
+
+    outcomes = [changed.run({}, {}) for _ in range(2)]
+
+    assert len(compiled_ids) == 1
+    assert outcomes == [compile_pack(changed.pack).run({}, {})] * 2

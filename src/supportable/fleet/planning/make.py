@@ -48,7 +48,7 @@ def plan_fleet(
         judging.refuse_to_overwrite_inventory(fleet.files, output)
         planning = Planning(request._replace(reasons=False), question.question(cache), topics=judging.list_topics(fleet))
         requirements = RequirementSet(planning.selected_packs, request.level, request.issuers, planning.model.rules)
-        collector = _start_answers(question, request, cache, list_each=is_workbook(output))
+        collector = _start_answers(question, planning, list_each=is_workbook(output))
         rows = GroupedRows(planning, requirements, collector, buffer=JudgedRows(folder / "planned") if writer else None)
         names = NameCollector()
         batches = rows_in_effect(fleet, question.as_of)
@@ -97,10 +97,10 @@ def _open_writer(output: str | Path | None, question: FleetQuestion) -> Abstract
     return open_output(str(output), PLAN_SCHEMA)
 
 
-def _start_answers(question: FleetQuestion, request: Request, cache: Path | None, *, list_each: bool) -> AnswerCollector | None:
+def _start_answers(question: FleetQuestion, planning: Planning, *, list_each: bool) -> AnswerCollector | None:
     """Return a collector of today's answers from the requested vendors."""
-    packs = compiled_packs(question.question(cache))
-    requested = [compiled for compiled in packs if not request.issuers or compiled.pack.issuer in request.issuers]
+    packs = compiled_packs(planning.question, cache=planning.pack_cache)
+    requested = [compiled for compiled in packs if compiled.pack.issuer in planning.issuers]
     return judging.make_answer_collector(question, requested, list_each)
 
 

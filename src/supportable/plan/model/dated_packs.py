@@ -16,10 +16,12 @@ from supportable.verdict.pack_history import PackHistory
 class PacksByDay:
     """A question's packs, including the clauses for the given topics, on its date and later."""
 
-    def __init__(self, question: PolicyQuery, topics: Collection[str] = (), about: Deployment | None = None) -> None:
+    def __init__(
+        self, question: PolicyQuery, topics: Collection[str] = (), about: Deployment | None = None, cache: Cache | None = None
+    ) -> None:
         """Packs that do not apply to the deployment `about` are not loaded into `today`."""
         self.question, self._topics = question, topics
-        self._cache = Cache(question.cache)
+        self._cache = cache or Cache(question.cache)
         self.today = compiled_with_topics(compiled_packs(question, about, self._cache), topics)
         self._folders = pack_folders(tuple(map(Path, question.packs)))
         if question.documents:

@@ -140,7 +140,7 @@ class ResultEvaluator:
 
     def _evaluate_rules(self, deployment: Deployment) -> RuleEvaluation:
         judgement = None if self.is_brief else self._judge(deployment)  # A brief answer needs no verdict on each clause.
-        sharing = self._issuers if self.is_brief and deployment.programs else None
+        sharing = self._issuers if self.is_brief and self.deployment.programs else None
         return assess(with_active_contracts(deployment, self.as_of), partial(self._context_for, judgement=judgement), sharing)
 
     def _context_for(self, deployment: Deployment, judgement: Judgement | None) -> RuleContext:

@@ -30,7 +30,7 @@ from supportable.plan.model.cost_model import CostModel
 from supportable.plan.model.option_values import AllowedValues
 from supportable.plan.model.successors import on_successor, with_newest_software
 from supportable.plan.search import assumed_facts
-from supportable.plan.search.excused_requirements import find_unknown_and_lifted, reads_reset_fact
+from supportable.plan.search.excused_requirements import find_unknown_and_lifted
 from supportable.plan.search.requirements import Requirement, RequirementSet
 from supportable.plan.search.search_facts import SearchExceptions
 from supportable.policy.engine.clauses import Clause
@@ -223,8 +223,7 @@ def _find_allowed_unknowns(
         # If newer cluster software decides a requirement, the plan updates it. That is better than a question for the vendor.
         still_unknown, _ = find_unknown_and_lifted(baseline.updated, requirement_set)
         numbers -= _numbers_of(unknown) - _numbers_of(still_unknown)
-    numbers |= _numbers_of(filter(reads_reset_fact, requirement_set.requirements))
-    return numbers
+    return numbers | _numbers_of(requirement_set.reading_reset_facts)
 
 
 def _numbers_of(requirements: Iterable[Requirement]) -> set[int]:

@@ -9,11 +9,10 @@ from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.life_cycle.dated_tables import release_field
 from supportable.answer.problems.failures import make_failures
 from supportable.facts.deployment import Deployment
-from supportable.facts.field_names import NODE_WORKLOAD_RELEASE, OS_MINOR_RELEASE, WORKLOAD_RELEASE
+from supportable.facts.field_names import OS_MINOR_RELEASE, WORKLOAD_RELEASE
 from supportable.plan.model.future_rules import day_of
-from supportable.plan.search.requirements import YOU, Requirement, RequirementSet
+from supportable.plan.search.requirements import Requirement, RequirementSet
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, NOT_APPLICABLE, UNKNOWN_BUT_HARMLESS, listings_of
-from supportable.policy.tables.products import minor_release_rules
 
 
 def find_unknown_and_lifted(
@@ -49,12 +48,3 @@ def find_unknown_and_lifted(
         # The assumed minor release is the lowest that another rule accepts. It stands in for a current one, so it needs no update.
         lifted += [number for number, outcome in failed.items() if outcome.is_about_minor_updates]
     return unknown, lifted
-
-
-def reads_reset_fact(requirement: Requirement) -> bool:
-    """Whether a requirement reads a fact that becomes unknown in the search when the application is upgraded."""
-    # The nodes' releases become unknown, although the application's new release later sets them.
-    if NODE_WORKLOAD_RELEASE in requirement.fields and requirement.pack.issuer != YOU:
-        return True
-    # So does the version. The search would choose one of the old release, only to escape the rules on old versions.
-    return requirement.is_for_some_versions or requirement.clause.id in minor_release_rules()

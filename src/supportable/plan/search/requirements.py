@@ -14,6 +14,7 @@ from supportable.facts.builds import VERSION
 from supportable.facts.catalogue import per_catalogue
 from supportable.facts.conditions import Always, Condition, Count, Is, Not, Order, Present, Same, conjuncts, holds, parts_of, walk
 from supportable.facts.fact import ABSENT, Absence, Value
+from supportable.facts.field_names import NODE_WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, TOPIC_PREFIX
 from supportable.facts.truth import UNKNOWN
 from supportable.plan.model.chosen_values import FactValue
@@ -22,6 +23,7 @@ from supportable.policy.engine.clauses import Citation, Clause, Level, Pack, Tie
 from supportable.policy.engine.compile import CODE_TRUE, NOT_APPLICABLE, Compiled, compile_pack
 from supportable.policy.tables.free_phases import level_after_failure
 from supportable.policy.tables.moves import CompatibilityRule
+from supportable.policy.tables.products import minor_release_rules
 from supportable.verdict.deciding import candidate_values
 
 YOU = "you"
@@ -69,6 +71,15 @@ def _needs_more_nodes(requirement: Requirement) -> bool:
     parts = walk(requirement.clause.requires or requirement.clause.applies)
     node_counts = [part for part in parts if isinstance(part, Count) and part.listing == "nodes"]
     return any(count.operator == "at_least" and count.bound > 2 for count in node_counts)
+
+
+def _reads_reset_fact(requirement: Requirement) -> bool:
+    """Whether a requirement reads a fact that becomes unknown in the search when the application is upgraded."""
+    # The nodes' releases become unknown, although the application's new release later sets them.
+    if NODE_WORKLOAD_RELEASE in requirement.fields and requirement.pack.issuer != YOU:
+        return True
+    # So does the version. The search would choose one of the old release, only to escape the rules on old versions.
+    return requirement.is_for_some_versions or requirement.clause.id in minor_release_rules()
 
 
 class _FieldTests:
@@ -196,6 +207,10 @@ class RequirementSet:
     def needing_more_nodes(self) -> tuple[Requirement, ...]:
         """The requirements that ask for more than two nodes."""
         return tuple(filter(_needs_more_nodes, self.requirements))
+
+    @cached_property
+    def reading_reset_facts(self) -> tuple[Requirement, ...]:
+        return tuple(filter(_reads_reset_fact, self.requirements))
 
     @property
     def fields(self) -> tuple[str, ...]:

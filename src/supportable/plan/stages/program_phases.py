@@ -16,7 +16,7 @@ from supportable.plan.schedule.evaluator import CheckedState, ResultEvaluator
 from supportable.plan.schedule.partial_work import new_value
 from supportable.plan.schedule.scheduled_step import ProgramChange, ScheduledStep, Site, follow_steps, with_cutover_last
 from supportable.plan.schedule.timetable import Phase
-from supportable.plan.stages.program_work import ProgramWork, builds_cluster
+from supportable.plan.stages.program_work import ProgramWork, builds_cluster, with_only
 from supportable.products.applications import read_application
 
 
@@ -49,9 +49,11 @@ def interleave(parts: Sequence[Phase], work: list[ProgramWork], states: list[Dep
         if is_last or not evaluator.is_brief:
             return evaluator.check(state)
         # A fleet shows no state on the way, and only a program with rules can fail there. Without the others, systems share the check.
-        upgraded_name = change.new.name if change else None  # The step names its vendor.
-        needed = [program for program in state.programs if program.name == upgraded_name or read_application(program.full_name)]
-        return evaluator.check(state.with_programs(needed))._replace(deployment=state)
+        if change and change.has_only_dates:
+            needed = with_only([change.new], state)  # The step names its vendor.
+        else:
+            needed = state.with_programs(program for program in state.programs if read_application(program.full_name))
+        return evaluator.check(needed)._replace(deployment=state)
 
     def check_again(steps: Sequence[ScheduledStep], programs: tuple[Program, ...]) -> tuple[ScheduledStep, ...]:
         return tuple(step._replace(after=step.after and check(step.after.deployment), other_programs=programs) for step in steps)

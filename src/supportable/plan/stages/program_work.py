@@ -117,7 +117,7 @@ class ProgramPlanner:
         waiting: _Need | None = None  # A need that no release meets on the operating systems so far.
         for position, state in enumerate(self.states):
             if waiting:
-                remaining = self._find_own_need(program, _with_only([program], state))
+                remaining = self._find_own_need(program, with_only([program], state))
                 if remaining is None or due_order(remaining.due) > due_order(waiting.due):
                     yield ProgramWork(position, waiting.due, steps=())
                     waiting = None
@@ -210,7 +210,7 @@ class ProgramPlanner:
             # It was the old distribution's package, which says nothing of the new one.
             program = program._replace(name=release.name, version="")
             sorted_alone = sort_programs([program], state, self._evaluator.as_of)
-        need = self._find_own_need(program, _with_only([program], state))
+        need = self._find_own_need(program, with_only([program], state))
         if need and need.reasons:
             return need
         if not is_as_wanted(program, limits):
@@ -275,7 +275,7 @@ class ProgramPlanner:
 
     def list_problems(self, program: Program, state: Deployment) -> list[Problem]:
         """Return the problems that a program would have on the machines of a state."""
-        return self._select_problems(program, self._evaluator.answer_for(_with_only([program], state)))
+        return self._select_problems(program, self._evaluator.answer_for(with_only([program], state)))
 
     def _select_problems(self, program: Program, answer: Answer) -> list[Problem]:
         program_problems = [problem for problem in answer.shown_problems if problem.application == program.full_name]
@@ -292,7 +292,7 @@ class ProgramPlanner:
     def _find_need(self, program: Program, position: int, limits: Limits) -> _Need | None:
         """Return why a program must change before the next part; `None` if it can wait. The first rule that fits decides."""
         state = self.states[position]
-        own_need = self._find_own_need(program, _with_only([program], state))
+        own_need = self._find_own_need(program, with_only([program], state))
         if not is_as_wanted(program, limits) and not self.list_problems(program, state):
             own_need = _Need(Now())  # `--want MySQL=9.7` does not wait for the end of 8.4.
         if position == len(self._parts):
@@ -315,7 +315,7 @@ class ProgramPlanner:
 
     def _plan_next_steps(self, program: Program, position: int, limits: Limits, need: _Need) -> list[ProgramWork]:
         """Return a program's next upgrade; none if it is kept, or no better release runs on the operating system."""
-        candidates = self._evaluator.list_programs(_with_only([program], self.states[position]))
+        candidates = self._evaluator.list_programs(with_only([program], self.states[position]))
         judged = next((candidate for candidate in candidates if candidate.name == program.full_name), None)
         if limits.keep or judged is None:
             return []
@@ -352,7 +352,7 @@ class ProgramPlanner:
             releases = limits.want.get(WORKLOAD_RELEASE) or allow.get(WORKLOAD_RELEASE) or family
             targets = {release: Program(name_of(WORKLOAD_RELEASE, release), program.source) for release in releases}
             for state in later_states:
-                answer = self._evaluator.answer_for(_with_only(list(targets.values()), state))
+                answer = self._evaluator.answer_for(with_only(list(targets.values()), state))
                 targets = {release: target for release, target in targets.items() if not self._select_problems(target, answer)}
             allow[WORKLOAD_RELEASE] = tuple(targets)
         request = self._shared.request._replace(keep=(OS_RELEASE,), allow=allow, want=limits.want, issuers=(), path=False, reasons=False)
@@ -371,7 +371,7 @@ def is_as_wanted(program: Program, limits: Limits) -> bool:
     return all(facts.get(field) in values for field, values in limits.want.items())
 
 
-def _with_only(programs: Sequence[Program], state: Deployment) -> Deployment:
+def with_only(programs: Sequence[Program], state: Deployment) -> Deployment:
     """Return the machines with only these programs. Beside the main application, a program with its release would count as that."""
     return state.without(_MAIN_APPLICATION_FIELDS).with_programs(programs)
 

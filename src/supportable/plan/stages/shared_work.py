@@ -32,6 +32,7 @@ from supportable.plan.schedule.evaluator import ResultEvaluator, SharedAnswers
 from supportable.plan.schedule.planned import Planned
 from supportable.plan.schedule.target_search import DatedRequirements
 from supportable.plan.stages.request import Request
+from supportable.policy.cache import Cache
 from supportable.policy.engine.clauses import Pack
 from supportable.policy.question import PolicyQuery
 from supportable.verdict.waivers import WaiverStatus, check_waivers, waive
@@ -54,7 +55,7 @@ class SharedWork:
         model = with_wanted_successor(model, request.want.get(OS_RELEASE, ()))
         if CUMULATIVE_UPDATE not in (*request.want, *request.allow):
             model = without_unknown_updates(model)
-        self._model_without_rules = model
+        self._model_without_rules, self.pack_cache = model, Cache(question.cache)
         self._load_rules(topics)
 
     def _load_rules(self, topics: Collection[str]) -> None:
@@ -62,7 +63,7 @@ class SharedWork:
         request, only_for, model = self.request, self._only_for, self._model_without_rules
         self.topics = with_quotients(topics)
         about = only_for.deployment if only_for and not _may_involve_other_vendors(only_for, model) else None
-        self.packs = PacksByDay(self.question, self.topics, about)  # It loads only the packs that apply to `about`, or else all.
+        self.packs = PacksByDay(self.question, self.topics, about, self.pack_cache)
         model = with_releases(model, (compiled.pack for compiled in self.packs.today))
         self.model = with_topic_moves(model, self.topics, (pack.whole for pack in self.packs.dated()))
 

@@ -15,7 +15,7 @@ never program text. Tests compare the result with `evaluate`, which this module 
 
 from collections import Counter
 from collections.abc import Callable, Hashable, Mapping
-from functools import cached_property, lru_cache
+from functools import cache, cached_property, lru_cache, partial
 from types import CodeType
 from typing import Any as Anything
 from typing import NamedTuple, cast
@@ -83,6 +83,8 @@ class _CompiledParts(NamedTuple):
     run: Run
     skipped: SkippedPack | None = None
     source: str = ""
+    deferred: Callable[[], Compiled] | None = None
+    """For a pack from `compile_when_run`, which has no code of its own: returns the compiled pack."""
 
 
 class Compiled(_CompiledParts):
@@ -118,10 +120,21 @@ def compile_pack(pack: Pack) -> Compiled:
     return Compiled(pack=pack, code=code, constants=writer.constants, run=load_function(code, writer.constants), source=source)
 
 
+def compile_when_run(pack: Pack) -> Compiled:
+    """Return a pack whose function is generated on its first call. A fleet's tables read only the clauses."""
+    compile_once = cache(partial(compile_pack, pack))
+
+    def run(values: Mapping[str, Anything], listings: Listings) -> Outcomes:
+        return compile_once().run(values, listings)
+
+    return Compiled(pack=pack, code=run.__code__, constants={}, run=run, deferred=compile_once)
+
+
 def with_matrices(compiled: Compiled, matrices: tuple[conditions.Matrix, ...]) -> Compiled:
     """Return a compiled pack with different table rows, such as those of another date, without recompiling it."""
     if all(new is old for new, old in zip(matrices, compiled.pack.matrices, strict=True)):
         return compiled
+    compiled = compiled.deferred() if compiled.deferred else compiled
     constants = compiled.constants | {f"m{index}": table for index, table in enumerate(matrices) if f"m{index}" in compiled.constants}
     pack = compiled.pack._replace(matrices=matrices)
     return compiled._replace(pack=pack, constants=constants, run=load_function(compiled.code, constants))

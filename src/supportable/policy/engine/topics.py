@@ -17,7 +17,7 @@ from supportable.facts.scopes import topic_test
 from supportable.facts.topic_fields import UNSTATED
 from supportable.facts.truth import FALSE
 from supportable.policy.engine.clauses import Citation, Clause, Pack, TopicRule
-from supportable.policy.engine.compile import Compiled, compile_pack
+from supportable.policy.engine.compile import Compiled, compile_pack, compile_when_run
 
 _COMBINATIONS_MAX = 64
 """How many combinations of topics a pack keeps compiled."""
@@ -107,7 +107,7 @@ def with_all_topics(pack: Pack) -> Pack:
 def compiled_with_topics(packs: Iterable[Compiled], stated: Collection[str]) -> list[Compiled]:
     """Return compiled packs `with_topics`. Each deployment that they evaluate needs a value for these topics: see `with_unused`."""
     merged = [(compiled, with_topics(compiled.pack, stated)) for compiled in packs]
-    return [compiled if len(pack.clauses) == len(compiled.pack.clauses) else compile_pack(pack) for compiled, pack in merged]
+    return [compiled if len(pack.clauses) == len(compiled.pack.clauses) else compile_when_run(pack) for compiled, pack in merged]
 
 
 def add_topic_packs(packs: Iterable[Compiled], deployment: Deployment) -> Sequence[Compiled]:
