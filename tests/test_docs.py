@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 import time_machine
 
-from doc_examples import blocks
+from doc_examples import blocks, saved_files
 from supportable.evidence.readers import READERS, open_reader
 from supportable.facts.conditions import OPERATORS
 from supportable.policy.engine.clauses import CONFIDENCES, KINDS
@@ -34,12 +34,12 @@ def test_the_tutorial_shows_the_file_that_it_checks():
 
 def test_the_readme_shows_the_file_that_it_checks():
     """Its deployment file is `examples/orders.yaml`."""
-    assert (ROOT / "examples" / "orders.yaml").read_text() in (ROOT / "README.md").read_text()
+    assert (ROOT / "examples" / "orders.yaml").read_text() == saved_files(ROOT / "README.md")["orders.yaml"]
 
 
 def test_the_readmes_library_example_prints_what_its_comment_says(monkeypatch, capsys):
     (code,) = (text for language, text in blocks(ROOT / "README.md") if language == "python")
-    monkeypatch.chdir(ROOT)
+    monkeypatch.chdir(ROOT / "examples")
 
     with time_machine.travel("2027-01-02 12:00"):
         exec(code, {})

@@ -12,7 +12,7 @@ from pathlib import Path
 import openpyxl
 import pytest
 
-from doc_examples import PAGES, ROOT, Transcript, Typed, blocks, commands, transcripts
+from doc_examples import PAGES, ROOT, Transcript, Typed, blocks, commands, saved_files, transcripts
 from supportable.cli import main
 from supportable.cli.commands import command_table, with_default_subcommand
 from supportable.cli.terminal import build_parser
@@ -66,6 +66,7 @@ FILES |= {"january.csv": FILES["inventory.csv"], "february.csv": FILES["inventor
 FILES["agreement-2026.txt"] = FILES["agreement.txt"]
 FILES["machines.csv"] = FILES["last-month.csv"] = dict(blocks(ROOT / "docs" / "guide" / "inventory.md"))["csv"]
 FILES["paid.csv"] = dict(blocks(ROOT / "docs" / "guide" / "paid-support.md"))["csv"]
+FILES |= saved_files(ROOT / "README.md")
 
 
 def run(words: tuple[str, ...] | list[str]) -> tuple[int, str, str]:
@@ -142,9 +143,12 @@ def test_each_reason_not_to_run_an_example_is_needed():
 
 @pytest.mark.sampled(one_in=6)
 @pytest.mark.parametrize("shown", TRANSCRIPTS, ids=lambda transcript: f"{transcript.page}: {transcript.typed[:40]}")
-def test_a_transcript_is_what_the_command_prints(shown: Transcript, monkeypatch):
+def test_a_transcript_is_what_the_command_prints(shown: Transcript, monkeypatch, tmp_path):
     """The command or its page names the dates, and it prints the text below it; `...` stands for lines that were left out."""
-    monkeypatch.chdir(ROOT)
+    # The README's examples must work after an installation from a wheel, which has no `examples/`.
+    monkeypatch.chdir(tmp_path if shown.page == "README.md" else ROOT)
+    for name, text in saved_files(ROOT / "README.md").items():
+        (tmp_path / name).write_text(text)
     monkeypatch.setenv("COLUMNS", "80")
     _, out, errors = run(shlex.split(shown.typed.removeprefix("supportable ")))
 

@@ -43,6 +43,11 @@ def blocks(page: Path) -> list[tuple[str, str]]:
     return _BLOCK.findall(page.read_text())
 
 
+def saved_files(page: Path) -> dict[str, str]:
+    """Return the text of each file that a page tells its reader to save, by name."""
+    return dict(re.findall(r"(?ms)save this as `([^`]+)`:\n\n```\w+\n(.*?)^```$", page.read_text()))
+
+
 def commands() -> Iterator[Typed]:
     """Yield every command on the pages, without comments and synopsis notation."""
     for page in PAGES:
