@@ -1,4 +1,4 @@
-"""The guide's table of breaches has every action that the article's pack can hold against anyone, with the sentence that it rests on."""
+"""The README's table of breaches has every action that the article's pack can hold against anyone, with the sentence that it rests on."""
 
 import re
 from itertools import product
@@ -13,7 +13,7 @@ from supportable.case.duties.ruling import ruling_on
 from supportable.facts.component import CLUSTER_SERVICE
 from supportable.facts.truth import TRUE
 
-GUIDE = Path(__file__).parents[2] / "docs" / "guide" / "kb810986.md"
+README = Path(__file__).with_name("README.md")
 EVERY_DUTY_BEGUN = CaseState(related="yes", basis=True, has_other_vendor=True, has_asked_for_information=True, changed=True)
 STATES = (EVERY_DUTY_BEGUN, EVERY_DUTY_BEGUN._replace(attribution="unrelated", efforts="resolved", reproduction="reproduced"))
 """In the second, the record contradicts every permission."""
@@ -26,7 +26,7 @@ def duties():
 
 
 def read_rows() -> list[list[str]]:
-    section = GUIDE.read_text("utf-8").partition("\n## What is a breach\n")[2].partition("\n## ")[0]
+    section = README.read_text("utf-8").partition("\n## Breaches\n")[2].partition("\n## ")[0]
     table = section.partition("\n| ")[2].partition("\n\n")[0]
     return [line.strip("| ").split(" | ") for line in table.splitlines()[2:]]
 

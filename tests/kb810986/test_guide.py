@@ -1,18 +1,19 @@
-"""The table that opens the guide has every rule of the article, and names tests that exist. It needs no copy of the article."""
+"""The README's table of statements has every rule of the article, and names tests that exist. It needs no copy of the article."""
 
 import re
 from pathlib import Path
 
 from shipped import shipped_packs
 
+README = Path(__file__).with_name("README.md")
 GUIDE = Path(__file__).parents[2] / "docs" / "guide" / "kb810986.md"
 SENTENCES = 41
 """tests/policy/test_packs.py counts them in the article itself, where a copy is available."""
 
 
 def read_rows() -> list[list[str]]:
-    opening = GUIDE.read_text("utf-8").partition("\n## ")[0]
-    return [line.strip("|").split("|") for line in opening.splitlines() if line.startswith("| ")][2:]
+    section = README.read_text("utf-8").partition("\n## Statements, rules and tests\n")[2].partition("\n## ")[0]
+    return [line.strip("|").split("|") for line in section.splitlines() if line.startswith("| ")][2:]
 
 
 def find_article():
@@ -28,12 +29,19 @@ def test_the_table_has_every_rule_and_marks_our_reading():
     assert marks == {rule: clause.our_reading for rule, clause in clauses.items()}
 
 
+def test_the_guide_opens_with_every_rule():
+    _, clauses = find_article()
+    opening = GUIDE.read_text("utf-8").partition("\n## ")[0]
+
+    assert [rule for rule in clauses if f"`{rule}`" not in opening] == []
+
+
 def test_each_row_links_to_a_test_that_exists():
     for statement, _, tests in read_rows():
         links = re.findall(r'\]\((\S+) "(\w+)"\)', tests)
         assert links, statement
         for file, name in links:
-            assert f"\ndef {name}(" in (GUIDE.parent / file).read_text("utf-8"), name
+            assert f"\ndef {name}(" in (README.parent / file).read_text("utf-8"), name
 
 
 def test_every_sentence_has_a_rule_or_a_reason_for_having_none():
@@ -43,11 +51,11 @@ def test_every_sentence_has_a_rule_or_a_reason_for_having_none():
     without_rule = {entry.sentence for entry in pack.no_rules if entry.document == "KB810986"}
 
     assert len(stated | in_table | without_rule) == SENTENCES
-    assert f"all {SENTENCES} sentences" in GUIDE.read_text("utf-8")
+    assert f"all {SENTENCES} sentences" in README.read_text("utf-8")
 
 
 def test_the_clause_file_says_in_words_what_each_rule_is_for():
     _, clauses = find_article()
-    text = (GUIDE.parents[2] / "src/supportable/packs/microsoft-exchange-clusters/clauses/kb810986.yaml").read_text("utf-8")
+    text = (README.parents[2] / "src/supportable/packs/microsoft-exchange-clusters/clauses/kb810986.yaml").read_text("utf-8")
 
     assert re.findall(r"(?m)^  # .*(?:sentence|table).*\n  - id: kb810986\.(.+)", text) == list(clauses)
