@@ -3,6 +3,7 @@
 import pytest
 
 from supportable import Advisor
+from supportable.ask.deployments.reading import parse
 from supportable.evidence.plain_values import deployment_from
 from supportable.facts.fact import ABSENT
 
@@ -53,6 +54,11 @@ def test_a_cluster_of_one_node_stays_a_cluster(system):
         ("Debian 13, single node", False),
         ("PostgreSQL 16 on Ubuntu 24.04, 1 node", False),
         ("RHEL 9 with 1 node", False),
+        ("Oracle 19c on Oracle Linux 8, one node", False),
+        ("Oracle 19c on Oracle Linux 8, a single node", False),
+        ("Oracle 19c on Oracle Linux 8, just one server, physical", False),
+        ("RHEL 9 with one node?", False),
+        ("RHEL 9 cluster with one node", True),
         ("single node RHEL 9 cluster", True),
     ],
 )
@@ -61,3 +67,20 @@ def test_a_question_counts_like_a_file(words, is_cluster):
 
     assert any(part.fields.get(SERVICE) is ABSENT for part in answer.understood) is not is_cluster
     assert not is_asked(answer)
+
+
+@pytest.mark.parametrize(
+    ("words", "count"),
+    [
+        ("RHEL 9, one server", 1),
+        ("RHEL 9 cluster with only one node.", 1),
+        ("RHEL 9 cluster, one node is down", None),
+        ("RHEL 9 cluster, the disk is visible to one node", None),
+        ("RHEL 9 cluster, two sites, each with one node", None),
+        ("RHEL 9 cluster, we start with one node, then the other", None),
+    ],
+)
+def test_the_word_one_counts_the_nodes_only_if_it_singles_none_out(words, count):
+    nodes = parse(words).deployment.node_list
+
+    assert (len(nodes.items) if nodes.complete else None) == count

@@ -32,6 +32,7 @@ def matches(template, words):
         ("{number} <disk>", "two disks", "x64 disks"),
         ("{number} host", "8 hosts", "ESXi 8 host"),
         ("in {town}", "in Rio de Janeiro", "in Rio"),
+        ("one node {!{word}}", "one node, physical", "one node is down"),
         ("{other-town}", "Oslo and Paris", "Oslo and Oslo"),
     ],
 )

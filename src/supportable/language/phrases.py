@@ -17,7 +17,7 @@ NODES_ADDED, NODES_IN_THE_END = "nodes.added", "nodes.in_the_end"
 NODE_COUNTS = (NODES, NODES_ADDED, NODES_IN_THE_END)
 """What a phrase may set besides fields: how many nodes there are, how many are added, and how many there will be."""
 
-AMOUNTS = ("number", "ordinal", "year", "version", "version-month", "gb", "ms", "days", "domain", "town", "other-town")
+AMOUNTS = ("number", "ordinal", "year", "version", "version-month", "gb", "ms", "days", "domain", "town", "other-town", "word")
 """The slots that are not fields."""
 
 CLUSTER, DENIES_NEXT, DENIES_PREVIOUS = "cluster", "denies-next", "denies-previous"

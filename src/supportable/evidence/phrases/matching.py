@@ -215,6 +215,9 @@ class TokenText:
             town = self._towns.get(place)
             if town and (slot == "town" or town != next(iter(self._towns.values()))):
                 yield match._replace(last=place + len(town), taken=(*match.taken, *range(place, place + len(town))))
+        elif slot == "word":
+            if place < len(self.tokens) and self.tokens[place].stem not in (COMMA, STOP):
+                yield match._replace(last=place + 1, taken=(*match.taken, place))
         elif place < len(self.tokens):
             is_field = "." in slot
             filled = self._read_name(slot, place) if is_field else self._read_amount(slot, place)

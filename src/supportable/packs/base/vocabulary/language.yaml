@@ -6,6 +6,9 @@ terms:
   really: "[(really|still|even|actually)]"
   place: "({town}|[(one|other|another|first|second|main|primary|secondary|dr)] <site>|other|another|hq|dr)"
   there: "[<machine>] [(is|are)] (in|at) <place>"
+  # "One node" counts the nodes only at the end of its clause. Otherwise it singles one out: "one node is down".
+  just-one: "(,|with) [(only|just)] one! [single] <machine> {!{word}}"
+  one-of-several: "(each|every|per|other|another|second|then)"
   grow: "(grow|expand|extend|scale|go|come|increase|bring|take|shrink|reduce)"
 
 phrases:
@@ -79,7 +82,8 @@ phrases:
       - "(rolling (upgrade|update)|(how many|max|maximum) ... <machine>)"
     cue: cluster
   # As with `nodes: 1` in a file, a single node is a single server, unless other words show a cluster.
-  - {say: [node], unless: ["(single|{!one!} 1) node"], cue: cluster}
+  - {say: [node], unless: ["(single|{!one!} 1) node", <just-one>], cue: cluster}
+  - {say: [node], near: [<just-one>, <one-of-several>], cue: cluster}
 
   - {say: ["{!one!} {number} [x] <counted> <machine> {!{year}}"], sets: {nodes: $1}}
   - {say: ["{!one!} {number} [x] <counted> <vm>"], sets: {nodes: $1, nodes.virtual: true}, weak: true}
@@ -91,6 +95,7 @@ phrases:
   - say: ["{number} <counted> <machine> <there> , {number} <there> [,] and {number} <there>"]
     sets: {nodes.in_the_end: $1 + $2 + $3, cluster.geographically_dispersed: true}
   - {say: ["single (node|machine|member)", "one node {={names} cluster}"], sets: {nodes: 1}}
+  - {say: [<just-one>], unless: [<one-of-several>], sets: {nodes: 1}}
   - {say: ["{ordinal} [cluster] <node>"], near: [<joining>], sets: {nodes.in_the_end: $1}}
   - {say: ["<grow> [(it|out|up|down|cluster)] to {number} [<machine>]", "from {=...} to {number} <machine>", "{number} [<machine>] in total"], clustered: true, sets: {nodes.in_the_end: $1}}
   - {say: ["from {number} [<machine>] to {number} [<machine>]"], near: [<grow>, <machine>], sets: {nodes.in_the_end: $2}}
