@@ -9,6 +9,9 @@ import pytest
 from supportable import Advisor, plan_upgrade, read_files
 from supportable.facts.field_names import WORKLOAD_PRODUCT
 from supportable.facts.fields import FIELDS
+from supportable.plan import make
+from supportable.plan.schedule.due import Now
+from supportable.plan.stages.request import Request
 from supportable.products.catalogue import find_release, find_role, load_table_of
 from supportable.products.requirements import list_warnings
 from supportable.program_dates.loading import load_requirements
@@ -48,7 +51,7 @@ def test_the_required_stops_are_those_between_two_releases(old, new, stops):
 
 def test_each_product_of_the_requirements_exists():
     data = load_requirements()
-    for product in (*data["paths"], *data["warnings"], *data["installed_beside"]):
+    for product in (*data["paths"], *data["warnings"], *data["installed_beside"], *chain(*data["runs_on"].values())):
         assert product in load_table_of(product).products
     for product in chain(*data["categories"].values()):
         assert product in load_table_of(product).products or product in FIELDS[WORKLOAD_PRODUCT].values
@@ -253,6 +256,29 @@ def test_nothing_is_installed_on_an_ended_system_that_is_replaced_at_the_same_ti
     first, *_ = plan("Ubuntu 20.04", f"MySQL 8.0, {others}").steps
 
     assert first.title.startswith("Build a new machine")
+
+
+def test_an_only_application_is_not_installed_on_an_ended_system_either():
+    moved, in_place = (plan("Ubuntu 20.04", "", "nodes: 1\napplication: MySQL 8.0", in_place=kept) for kept in (False, True))
+
+    assert moved.steps[0].title.startswith("Build a new machine") and "MySQL 8.4" in moved.steps[1].title
+    assert not list_steps(in_place, "new machine")
+
+
+@pytest.mark.parametrize(
+    ("programs", "application", "is_due_now"),
+    [
+        ("Zabbix 6.0, PHP 8.2, Grafana 10.4", "Zabbix", True),
+        ("Zabbix 6.0, Node.js 18", "Zabbix", False),  # It does not run on that.
+        ("Zabbix 7.0, PHP 8.2", "Zabbix", False),  # It has years left.
+    ],
+)
+def test_an_application_that_ends_soon_is_upgraded_with_its_runtime(programs, application, is_due_now):
+    reading = read_files({"a.yaml": f"os: Debian 12\nnodes: 1\nsoftware: [{programs}]\n"})
+    first, *_ = make.plan(reading, Request(reasons=False), ADVISOR.question(DAY, DAY)).advice.phases
+
+    assert isinstance(first.due, Now)
+    assert any(application in step.program.old.name for step in first.steps) is is_due_now
 
 
 def test_a_vendors_build_names_the_distributions_package_as_the_alternative():

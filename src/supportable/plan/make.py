@@ -38,6 +38,7 @@ from supportable.plan.stages.unread_words import drop_unread_words, list_unread_
 from supportable.policy.engine.clauses import fields_read
 from supportable.policy.engine.topics import topics_of
 from supportable.policy.question import PolicyQuery
+from supportable.upgrades.pairs import PairStatus
 
 _MAIN_PLANS_MAX = 200
 
@@ -112,6 +113,12 @@ def _plan_reading(reading: Reading, request: Request, question: PolicyQuery, on_
     return planned._replace(basis=planned.basis._replace(read=reading.read, unread=reading.unread))
 
 
+def _needs_new_machine(planned: Planned) -> bool:
+    """Return whether a single server would get a release that no table lists for its ended system. `programs.py` then tries a move."""
+    step = planned.advice.step_on_ended_system
+    return step is not None and step.pair is PairStatus.NO_TABLE and planned.advice.is_single_machine
+
+
 class Planning(SharedWork):
     """Plans for one or many deployments with one request."""
 
@@ -124,7 +131,9 @@ class Planning(SharedWork):
 
             return plan_with_terms(self, lambda settled: self.plan(settled, among_many=among_many), deployment, before)
         if not (deployment.programs or has_other_machine(deployment)):
-            return with_cutovers_last(self._plan_one_application(deployment, before, among_many=among_many))
+            planned = self._plan_one_application(deployment, before, among_many=among_many)
+            if not _needs_new_machine(planned):
+                return with_cutovers_last(planned)
         # Imported lazily for fast startup: most systems have one application.
         from supportable.plan.stages.programs import plan_with_programs
 

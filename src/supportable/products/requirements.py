@@ -69,6 +69,11 @@ def find_runtime_need(server: Release) -> RuntimeNeed | None:
     return RuntimeNeed(entry["runtime"], entry["at_least"][max(reached, key=numbers_of)], entry["source"]) if reached else None
 
 
+def runs_on(application: Release, runtime: Release) -> bool:
+    """Return whether an application runs on a runtime that it supports only in some releases, as WordPress does on PHP."""
+    return application.product.id in load_requirements()["runs_on"].get(runtime.product.id, ())
+
+
 def is_installed_beside(release: Release, system: str | None) -> bool:
     """Return whether an operating system needs its own release of this product, which must therefore stay."""
     is_distribution = system is not None and not system.startswith(WINDOWS)

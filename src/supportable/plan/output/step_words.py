@@ -3,7 +3,6 @@
 from collections.abc import Iterator, Sequence
 from typing import assert_never
 
-from supportable.facts.field_names import OS_RELEASE
 from supportable.formatting.words import printable
 from supportable.plan.model.estimates import describe_estimate
 from supportable.plan.output.cutover import place_cutover_notes
@@ -97,7 +96,7 @@ class StepWords:
 def _awaits_programs(scheduled: ScheduledStep, phase: Sequence[ScheduledStep]) -> bool:
     """Return whether programs still follow a new operating system. Their old packages are not on it, so the step has no result."""
     done = next(count for count, other in enumerate(phase, 1) if other is scheduled)
-    is_new_system = any(other.step.field == OS_RELEASE and other.site is Site.NODES for other in phase[:done])
+    is_new_system = any(other.upgrades_os for other in phase[:done])
     return is_new_system and any(other.program and other.program.has_only_dates for other in phase[done:])
 
 

@@ -10,6 +10,7 @@ from typing import NamedTuple
 from supportable.answer.answer import Answer
 from supportable.answer.caveats import EndedFixes
 from supportable.answer.recommendation import BUILD_LEAD_DAYS, UPGRADE_LEAD_DAYS
+from supportable.answer.stack_row import Layer
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.facts.dates import add_days, next_date
 from supportable.facts.deployment import Deployment
@@ -87,6 +88,20 @@ class Advice(NamedTuple):
         return _steps_of(self.work)
 
     @property
+    def steps_with_os_upgrade(self) -> list[ScheduledStep]:
+        """The steps of each phase that changes the operating system of the present nodes."""
+        return _steps_of([phase for phase in self.work if any(step.upgrades_os for step in phase.steps)])
+
+    @property
+    def step_on_ended_system(self) -> ScheduledStep | None:
+        """The step that installs an application's release just before the ended system is replaced, as MySQL 8.4 on Ubuntu 20.04.
+
+        Its vendor may no longer build for that system.
+        """
+        steps = self.steps_with_os_upgrade
+        return steps[0] if steps and steps[0].step.field == WORKLOAD_RELEASE and has_ended_system(self.before) else None
+
+    @property
     def finishes_upgrade(self) -> bool:
         """Whether the steps begin with the nodes that are behind the others."""
         return any(phase.finishes for phase in self.work)
@@ -113,6 +128,11 @@ class WorkOrder(NamedTuple):
     offers: tuple[Offer, ...] = ()
     meanwhile: tuple[Phase, ...] = ()
     hazards: tuple[Hazard, ...] = ()
+
+
+def has_ended_system(answer: Answer) -> bool:
+    """Return whether the regular support for an operating system of the nodes is over."""
+    return any(row.has_ended or row.ended for row in answer.stack if row.layer is Layer.OPERATING_SYSTEM)
 
 
 def build_advice(solution: Solution | None, order: WorkOrder, planner: Planner, evaluator: ResultEvaluator, *, before: Answer) -> Advice:

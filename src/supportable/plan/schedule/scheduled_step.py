@@ -148,6 +148,11 @@ class ScheduledStep(NamedTuple):
         return self.step == _CUTOVER
 
     @property
+    def upgrades_os(self) -> bool:
+        """Whether it changes the operating system of the present nodes."""
+        return self.step.field == OS_RELEASE and self.site is Site.NODES
+
+    @property
     def in_place(self) -> bool:
         """Whether it changes what is installed. Otherwise it is done on new servers, or a node is installed anew."""
         if self.site in (Site.NEW_CLUSTER, Site.REINSTALLED_NODES):

@@ -11,7 +11,6 @@ from supportable.answer.assessment import assessment_of
 from supportable.answer.programs.judged import PROGRAM_DATES
 from supportable.answer.programs.main_instance import list_instances, with_most_urgent_instance
 from supportable.answer.programs.placing import choose_surest
-from supportable.answer.stack_row import Layer
 from supportable.answer.status import SUPPORTED
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, WORKLOAD_RELEASE
@@ -22,18 +21,18 @@ from supportable.facts.system_roles import find_system_of_role
 from supportable.plan.model.cost_model import Price
 from supportable.plan.model.option_values import AllowedValues, parse_field_values
 from supportable.plan.model.program_limits import is_other_instance, name_product, name_release
-from supportable.plan.schedule.advice import Advice, find_short_time
+from supportable.plan.schedule.advice import Advice, find_short_time, has_ended_system
 from supportable.plan.schedule.due import earliest
 from supportable.plan.schedule.ended_targets import EndedTarget
 from supportable.plan.schedule.evaluator import ResultEvaluator
 from supportable.plan.schedule.hazards import Hazard, renumber_hazards
 from supportable.plan.schedule.limits import Limits
 from supportable.plan.schedule.planned import LimitEffects, Planned
-from supportable.plan.schedule.scheduled_step import ScheduledStep, Site, follow_steps
+from supportable.plan.schedule.scheduled_step import ScheduledStep, follow_steps
 from supportable.plan.search.steps import Plan, Solution
 from supportable.plan.stages.program_phases import interleave, join_by_day, split_phase
 from supportable.plan.stages.program_work import Demand, PlanMain, ProgramPlanner, ProgramWork, find_first_end, is_as_wanted
-from supportable.plan.stages.runtime_work import Work, list_with_runtimes_first
+from supportable.plan.stages.runtime_work import Work, join_runtime, list_with_runtimes_first
 from supportable.plan.stages.shared_work import SharedWork
 from supportable.plan.stages.start import answer_with_warnings
 from supportable.policy.engine.topics import with_unused
@@ -44,7 +43,7 @@ from supportable.products.main_application import make_main
 from supportable.products.requirements import find_category
 from supportable.products.undated import lacks_release
 
-_WHY_NEW_MACHINES = "For these programs, new machines are safer than an upgrade in place, even where `check` names one."
+_WHY_NEW_MACHINES = "For this software, new machines are safer than an upgrade in place, even where `check` names one."
 
 
 def plan_with_programs(
@@ -83,17 +82,16 @@ def plan_with_programs(
 
 def _lacks_way_in_place(advice: Advice) -> bool:
     """Return whether the way in place is unknown, breaks a program, or leads through a system that has ended, as Ubuntu 20.04."""
-    upgrades = [step for step in advice.steps if step.step.field == OS_RELEASE and step.site is Site.NODES]
-    alongside = [step for phase in advice.work if any(upgrade in phase.steps for upgrade in upgrades) for step in phase.steps]
-    has_ended = any(row.has_ended or row.ended for row in advice.before.stack if row.layer is Layer.OPERATING_SYSTEM)
-    if has_ended and alongside and alongside[0].step.field == WORKLOAD_RELEASE:
-        return True  # MySQL 8.4 would be installed on Ubuntu 20.04, for which its vendor may no longer build.
+    if advice.step_on_ended_system:
+        return True
+    alongside = advice.steps_with_os_upgrade
+    upgrades = [step for step in alongside if step.upgrades_os]
     if not upgrades or not any(step.program for step in advice.steps):
         return False
     if any(step.program and step.program.has_stops for step in alongside):
         return True  # We do not know whether MongoDB 4.4, or the releases that its data must pass, run on Ubuntu 24.04.
-    rows = [row for step in upgrades if step.after for row in step.after.answer.stack if row.layer is Layer.OPERATING_SYSTEM]
-    return bool(advice.hazards) or any(step.builds for step in upgrades) or any(row.has_ended or row.ended for row in rows)
+    passes_ended_system = any(has_ended_system(step.after.answer) for step in upgrades if step.after)
+    return bool(advice.hazards) or any(step.builds for step in upgrades) or passes_ended_system
 
 
 def _avoid_unfit_os(planned: Planned, plan_allowing: Callable[[AllowedValues], Planned]) -> Planned:
@@ -151,6 +149,7 @@ def _find_work(planner: ProgramPlanner, evaluator: ResultEvaluator, limits: Limi
             yield entry._replace(steps=steps)
 
     work, unmet = list_with_runtimes_first(names_of, list_work, evaluator.deployment)
+    work = [join_runtime(entry, work, evaluator.as_of) for entry in work]
     upgraded = {step.program.old for entry in work for step in entry.steps if step.program}
     missed_targets = list(effects.ended_targets)
     for program, own_limits in limits_of.items():

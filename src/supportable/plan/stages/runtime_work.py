@@ -1,15 +1,21 @@
-"""Upgrades a runtime before the server that needs it: Temurin 8 has not ended, but Tomcat 11 does not start on it."""
+"""Upgrades a runtime before the server that needs it: Temurin 8 has not ended, but Tomcat 11 does not start on it.
+
+The other way round, an old application may not run on a new runtime. So Zabbix 6.0, which ends soon, is upgraded when its PHP is.
+"""
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from supportable.answer.programs.runtimes import list_old_runtimes
+from supportable.facts.dates import add_days
 from supportable.facts.deployment import Deployment
 from supportable.facts.programs import Program
-from supportable.plan.schedule.due import Now, due_order
+from supportable.formatting.words import day_in_words
+from supportable.plan.schedule.due import Now, due_day, due_order
+from supportable.plan.schedule.phases import SOON_DAYS
 from supportable.plan.schedule.scheduled_step import follow_steps
 from supportable.plan.stages.program_work import Demand, ProgramWork
-from supportable.products.catalogue import find_listed_program
-from supportable.products.requirements import RuntimeNeed, find_runtime_need
+from supportable.products.catalogue import Release, find_listed_program
+from supportable.products.requirements import RuntimeNeed, find_runtime_need, runs_on
 
 type Work = list[ProgramWork]
 type ListWork = Callable[[Program, Sequence[Demand]], Iterator[ProgramWork]]
@@ -40,6 +46,26 @@ def list_with_runtimes_first(names: Mapping[Program, frozenset[str]], list_work:
         elif program not in demands_on:
             first += entries
     return first, unmet
+
+
+def join_runtime(entry: ProgramWork, work: Work, today: str) -> ProgramWork:
+    """Return an application's work, brought forward to the upgrade of its runtime if it would follow that within a year."""
+    if isinstance(entry.due, Now) or not (application := _find_upgraded(entry)):
+        return entry
+    for other in work:
+        runtime, day = _find_upgraded(other), due_day(other.due, today=today)
+        comes_soon_after = other.position == entry.position and day < entry.due.day <= add_days(day, SOON_DAYS)
+        if runtime and comes_soon_after and runs_on(application, runtime):
+            step, *later_steps = entry.steps
+            assert step.program
+            reason = f"{application.name} may not run on the new {runtime.product.title}, and ends on {day_in_words(entry.due.day)}."
+            return entry._replace(due=other.due, steps=(step._replace(program=step.program._replace(reasons=(reason,))), *later_steps))
+    return entry
+
+
+def _find_upgraded(entry: ProgramWork) -> Release | None:
+    change = entry.steps[0].program if entry.steps else None
+    return find_listed_program(change.old) if change and not change.keeps_release else None
 
 
 def _list_demands(work: Sequence[ProgramWork]) -> Iterator[Demand]:

@@ -57,6 +57,22 @@ needs:
     at_least: {1.5: 6, 2: 8, 3: 17}
     source: https://endoflife.date/spring-boot  # `supportedJavaVersions`, commit d57e334d36b2
 
+# Applications that a much newer release of their runtime may break, with the sources. One that ends soon is upgraded with its runtime.
+# They have no entry in `needs`: a name such as `Zabbix 7.0` may be that of an agent, which needs no PHP.
+runs_on:
+  php:
+    zabbix: https://www.zabbix.com/documentation/7.2/en/manual/installation/frontend  # It gives only the lowest release.
+    # `supportedPhpVersions`, commit d57e334d36b2
+    wordpress: https://endoflife.date/wordpress
+    moodle: https://endoflife.date/moodle
+    typo3: https://endoflife.date/typo3
+    magento: https://endoflife.date/magento
+    shopware: https://endoflife.date/shopware
+    kirby: https://endoflife.date/kirby
+    statamic: https://endoflife.date/statamic
+    laravel: https://endoflife.date/laravel
+    cakephp: https://endoflife.date/cakephp
+
 # The order of the steps that are due together: what others run on comes first. Any other product is an application, and comes last.
 # This is our own classification.
 categories:
