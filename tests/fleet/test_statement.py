@@ -207,6 +207,7 @@ files,fs2,Windows Server 2019,VMware
 ,kvm1,RHEL 9,KVM
 ,app1,RHEL 9,vSphere 8.0
 ,esx1,VMware ESXi,
+,vcsa,VMware vCenter Server 8.0 U3,
 """
     found = judging.check_fleet(ask(tmp_path, text), None, quiet, CACHE, answers=tmp_path / "a.xlsx")
 
@@ -218,6 +219,7 @@ files,fs2,Windows Server 2019,VMware
         ("app1", "VMware vSphere 8.0"),
         ("esx1", "VMware ESXi"),
         ("kvm1", "RHEL 9"),
+        ("vcsa", "VMware vCenter Server 8.0"),
     ]
     assert {row[5] for row in rows if row[1] == "files" and row[3]} == {"On 1 of its machines."}
     assert "&lt;i&gt;1, fs2" in judging.render(found, "html", 80).partition('id="statement"')[2]

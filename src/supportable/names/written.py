@@ -155,6 +155,8 @@ def _read_value(text: str, field: str, known: Mapping[str, Value] | None) -> Wri
     usual_reading = _with_product_of_release(read_for_first_fitting_field(text, field, known or {}))
     if ended := _read_ended_series(text, field, known or {}, usual_reading):
         return ended
+    if field in _RELEASE_FIELDS and HYPERVISOR in usual_reading.facts and _is_appliance(text):
+        return WrittenValue({}, unread=(UnreadWords(text),))  # `vCenter 8` is no host. It stands for vSphere only as a guest's platform.
     if not usual_reading.unread:
         return usual_reading
     return _read_unusual_value(text, field, known or {}, usual_reading)
@@ -243,6 +245,13 @@ def _with_product_of_release(value: WrittenValue) -> WrittenValue:
     if product is None or release is None or FIELDS[WORKLOAD_RELEASE].family(str(product)):
         return value
     return value._replace(stated={**value.stated, WORKLOAD_PRODUCT: family_of(release, WORKLOAD_RELEASE) or product})
+
+
+def _is_appliance(text: str) -> bool:
+    from supportable.program_dates.table import shipped_table
+
+    match = shipped_table().match(text)
+    return match is not None and match.product.is_appliance
 
 
 def _is_generated_name(text: str) -> bool:

@@ -102,7 +102,8 @@ class Release(NamedTuple):
 @partial(per_catalogue, maxsize=16384)
 def find_release(name: str, *, is_software: bool = False) -> Release | None:
     """Return the release that a whole name stands for. Only where software is expected may it be an ordinary word: `Node 16`."""
-    if readings := _read_pack_name(name.rstrip()):
+    readings = _read_pack_name(name.rstrip())
+    if readings and not (HYPERVISOR in readings[0] and is_appliance(name)):  # `vCenter 8` is also a name for a guest's platform.
         release = _make_pack_release(readings)
         role = find_role(name)  # `AD FS 2012 R2` has the dates of Windows, but runs like any application.
         return release._replace(product=role._replace(kinds=role.kinds | {Kind.APPLICATION})) if role else release

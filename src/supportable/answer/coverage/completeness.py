@@ -14,7 +14,7 @@ from supportable.answer.coverage.fence_agents import FENCE_AGENT, question_forei
 from supportable.answer.coverage.passed_checks import word_passed_checks
 from supportable.answer.coverage.products import OTHER, products_of, shipped_with_system
 from supportable.answer.coverage.topics import topic_results
-from supportable.answer.evaluation.context import RuleContext
+from supportable.answer.evaluation.context import RuleContext, runs_appliance
 from supportable.answer.evaluation.identity_questions import known_fields
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import (
@@ -34,7 +34,7 @@ from supportable.answer.stack_row import Layer
 from supportable.facts.conditions import Condition, Is, is_for_later_releases, parts_of, walk
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import ABSENT, Absence, Value
-from supportable.facts.field_names import BOTH_LAYERS, CLUSTER_FIELD_OF, CLUSTER_SOFTWARE, OS_RELEASE, ROLLING_UPGRADE
+from supportable.facts.field_names import BOTH_LAYERS, CLUSTER_FIELD_OF, CLUSTER_SOFTWARE, OS_RELEASE, ROLLING_UPGRADE, VIRTUAL
 from supportable.facts.fields import FIELDS
 from supportable.facts.rolling_upgrades import FIELDS_OF_LAYER, list_stated_layers
 from supportable.facts.scopes import KnownValues, atoms_of, fits, is_family_test
@@ -192,6 +192,8 @@ def check_completeness(context: RuleContext, with_defaults: WithDefaults, *, str
     accounted_for |= shipped_with_system(known) | questions.list_fields_left_out()
     if is_upgrade_shown(known):
         accounted_for.add(ROLLING_UPGRADE)
+    if runs_appliance(context):
+        accounted_for.add(VIRTUAL)
 
     uncovered = [*topics.not_covered, *questions.uncovered]
     uncovered += [(text, ()) for text in (*ask_about_unreleased(strict_outcomes), *ask_about_versions(known))]

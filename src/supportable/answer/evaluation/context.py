@@ -282,7 +282,14 @@ def are_hosts(known: Deployment) -> bool:
     for node in known.nodes:
         if node.values.get("nodes.os.release") is not ABSENT or "nodes.hypervisor" not in node.values:
             return False
+        if node.values.get("nodes.virtual") is True and node.values.get("nodes.hypervisor_host") is not True:
+            return False  # A virtual appliance has no operating system either.
     return bool(known.nodes)
+
+
+def runs_appliance(context: RuleContext) -> bool:
+    """Return whether the nodes run an appliance in place of an operating system. Only its dates are judged, and not by rules."""
+    return context.skips_os and context.known.node_views()[0].get("nodes.os.release") is ABSENT and not are_hosts(context.known)
 
 
 def _find_topic_packs_of_others(packs: Sequence[Compiled], involved: Collection[str], known: Deployment) -> list[Compiled]:

@@ -22,7 +22,7 @@ from supportable.answer.assuming.unreleased import find_early_fields
 from supportable.answer.coverage.completeness import CoverageGap
 from supportable.answer.coverage.products import StackProduct, component_products, products_of
 from supportable.answer.coverage.stack import StackBuilder
-from supportable.answer.evaluation.context import RuleContext
+from supportable.answer.evaluation.context import RuleContext, runs_appliance
 from supportable.answer.evaluation.identity_questions import is_known, list_missing_identity
 from supportable.answer.evaluation.outcomes import ClauseOutcome
 from supportable.answer.evaluation.required_questions import IDENTIFYING_FIELDS
@@ -75,7 +75,7 @@ def decide_statuses(normalised: Normalised, evaluated: Evaluated, assumed: Assum
         stack.append(row if is_dated else _withdraw_support(row))
 
     # If no product is judged and none is listed as unchecked, the system would wrongly be "supported".
-    says_nothing = not unchecked and all(row.status is RowStatus.NOT_CHECKED for row in stack)
+    says_nothing = not unchecked and not runs_appliance(context) and all(row.status is RowStatus.NOT_CHECKED for row in stack)
     gaps = _find_gaps(context, assumed, says_nothing=says_nothing)
     if normalised.main_package:
         # A distribution's own package runs on that distribution.

@@ -34,7 +34,7 @@ from supportable.products.presence import Span
 
 NAMES_MAX = 30
 """Further names stay in the text, because each takes some milliseconds."""
-_REST_OF_NAME = re.compile(r"(?i)(?: (?:edition|release \d|service pack \d))+")
+_REST_OF_NAME = re.compile(r"(?i)(?: (?:edition|release \d|service pack \d|u\d[a-z]?\b))+")
 _ALTERNATIVE = re.compile(r"(?i) or |(?: and |/)\d")
 
 
@@ -198,7 +198,10 @@ def _is_setting_or_part(name: _Name, reading: TextReading) -> bool:
     """Return whether the packs read all of a dated program's name as something else than a release of theirs."""
     if name.product is None or name.has_rules:
         return False
-    has_other_meaning = any(statement.fields.keys().isdisjoint(RELEASES) for statement in _list_statements(reading, name))
+    statements = _list_statements(reading, name)
+    if Kind.APPLIANCE in name.product.kinds and all(other in statements for other in reading.statements if other.fields):
+        return False  # In "Is vCenter 8 supported?", there is no other system whose platform it could be.
+    has_other_meaning = any(statement.fields.keys().isdisjoint(RELEASES) for statement in statements)
     return has_other_meaning and reading.explained.issuperset(_find_tokens(reading, name))
 
 

@@ -489,6 +489,14 @@ cisco-ios-xe:
   editions: [Software]
   lowest: 3
   is_appliance: true
+vmware-vcenter:
+  title: VMware vCenter Server
+  vendor: Broadcom
+  names: [vCenter Server, vCenter, VCSA]
+  vendor_words: [VMware, Broadcom]
+  editions: [Appliance, U1, U2, U3]
+  lowest: 4
+  is_appliance: true
 proxmox-backup-server:
   title: Proxmox Backup Server
   vendor: Proxmox
