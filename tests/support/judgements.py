@@ -2,11 +2,14 @@
 
 from collections.abc import Callable, Iterable
 
+from supportable.answer.answer import Answer
 from supportable.answer.assessment import assessment_of
 from supportable.answer.decision import Decision
+from supportable.answer.evaluation.context import ContextFor
 from supportable.answer.judgement import Judgement
-from supportable.answer.make import complete_decision
-from supportable.answer.steps.decide import decide
+from supportable.answer.make import complete_decision, decide_in_context
+from supportable.answer.steps.decide import decide, with_terms
+from supportable.answer.steps.put_into_words import put_into_words
 from supportable.errors import Place
 from supportable.facts.assembly import assemble
 from supportable.facts.conditions import Always, Condition, Every, InMatrix, Is, Present
@@ -200,3 +203,8 @@ def whole_decision(judgement: Judgement) -> Decision:
     """The decision that `check` puts into words."""
     assessment = assessment_of(judgement)
     return complete_decision(decide(assessment, as_of=judgement.as_of), assessment, judgement)
+
+
+def answer_in_context(deployment: Deployment, context_for: ContextFor, *, as_of: str) -> Answer:
+    """Return the answer that a row of a fleet gets."""
+    return put_into_words(with_terms(decide_in_context(deployment, context_for, as_of=as_of), deployment.terms))

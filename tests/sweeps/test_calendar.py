@@ -15,12 +15,12 @@ from typing import NamedTuple
 import pytest
 import yaml
 
+from judgements import answer_in_context
 from shipped import shipped_packs
 from stacks import DAY, list_stacks
 from supportable import Advisor, read_files
 from supportable.answer.evaluation.context import context_among_many
 from supportable.answer.evaluation.evaluator import SharedCache
-from supportable.answer.make import answer_in_context
 from supportable.answer.output.stack_words import describe_stack
 from supportable.facts.dates import NO_DATE, add_days, next_date
 from supportable.formatting.words import day_in_words

@@ -14,7 +14,7 @@ from supportable.answer.evaluation.context import ContextFor, on_day
 from supportable.answer.groups import URGENT
 from supportable.answer.judgement import Judgement, make_judgement
 from supportable.answer.status import Status
-from supportable.answer.steps.decide import decide, decide_by_rules, with_terms
+from supportable.answer.steps.decide import decide, decide_by_rules
 from supportable.answer.steps.put_into_words import put_into_words
 from supportable.evidence.read import Reading
 from supportable.facts.contracts import with_active_contracts
@@ -88,11 +88,6 @@ def answer_of(judgement: Judgement) -> Answer:
     decision = decide(assessment, as_of=judgement.as_of)
     decision = add_details(decision, assessment, judgement)
     return put_into_words(decision)
-
-
-def answer_in_context(deployment: Deployment, context_for: ContextFor, *, as_of: str) -> Answer:
-    """Return the answer for a row of a fleet."""
-    return put_into_words(with_terms(decide_in_context(deployment, context_for, as_of=as_of), deployment.terms))
 
 
 def decide_in_context(

@@ -10,6 +10,7 @@ import yaml
 
 import supportable
 from answer.systems import ADDED, DAY, SYSTEMS, deployment
+from judgements import answer_in_context
 from prerequisites import INPUTS
 from schema_checks import validator
 from shipped import shipped_packs
@@ -20,7 +21,7 @@ from supportable.answer.evaluation.context import context_among_many, context_of
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
 from supportable.answer.life_cycle.rules_alone import evaluate_life_cycles
-from supportable.answer.make import answer_in_context, answer_of
+from supportable.answer.make import answer_of
 from supportable.answer.status import Status
 from supportable.evidence.plain_values import deployment_from
 from supportable.facts.deployment import derive

@@ -3,12 +3,13 @@
 import random
 from functools import partial
 
+from judgements import answer_in_context
 from sampling import Part
 from shipped import shipped_packs
 from supportable.answer.evaluation.context import context_among_many
 from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.judgement import Judgement
-from supportable.answer.make import answer_in_context, answer_of
+from supportable.answer.make import answer_of
 from supportable.facts.deployment import derive
 from supportable.fleet.rows.normal_form import deployment_of_row
 from supportable.policy.load import prepare

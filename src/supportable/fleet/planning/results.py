@@ -109,17 +109,20 @@ def list_open_points(configurations: Sequence[Configuration]) -> OpenPoints:
     def count(texts_of: Callable[[ConfigurationPlan], Iterable[str]]) -> NameCounts:
         return count_systems_by_text((texts_of(configuration.plan), configuration.deployments) for configuration in configurations)
 
-    blockers = []
+    blockers: dict[object, Obstacle] = {}
     keys_without_plan = defaultdict[str, list[str]](list)
     for configuration in configurations:
         plan, deployments, keys = configuration.plan, configuration.deployments, configuration.keys
         if plan.outcome is Outcome.NO_WAY:
-            blockers.append(Obstacle(" ".join(plan.obstacles), deployments, keys[0], plan.blocking_clauses))
+            # Obstacles with the same cause are added up, and the first example stays.
+            text, clauses = " ".join(plan.obstacles), plan.blocking_clauses
+            so_far = blockers.get((text, clauses), Obstacle(text, 0, keys[0], clauses))
+            blockers[text, clauses] = so_far._replace(deployments=so_far.deployments + deployments)
         reasons = plan.obstacles if plan.outcome is Outcome.NO_WAY else plan.waiting_problems
         if reasons:
             keys_without_plan[" ".join(dict.fromkeys(reasons))] += keys
     return OpenPoints(
-        blockers=sorted(_add_up(blockers), key=lambda obstacle: (-obstacle.deployments, obstacle.clauses)),
+        blockers=sorted(blockers.values(), key=lambda obstacle: (-obstacle.deployments, obstacle.clauses)),
         waiting=sum(configuration.deployments for configuration in configurations if configuration.plan.waiting_problems),
         keys_without_plan={reason: sorted(keys) for reason, keys in sorted(keys_without_plan.items())},
         early_ends=count(lambda plan: plan.early_ends),
@@ -127,13 +130,3 @@ def list_open_points(configurations: Sequence[Configuration]) -> OpenPoints:
         questions=count(lambda plan: plan.questions),
         fields_needed_first=count(lambda plan: plan.fields_needed_first),
     )
-
-
-def _add_up(obstacles: Iterable[Obstacle]) -> Iterable[Obstacle]:
-    """Merge the obstacles that have the same cause. The first example stays."""
-    by_cause: dict[object, Obstacle] = {}
-    for obstacle in obstacles:
-        cause = obstacle.text, obstacle.clauses
-        earlier = by_cause.get(cause)
-        by_cause[cause] = earlier._replace(deployments=earlier.deployments + obstacle.deployments) if earlier else obstacle
-    return by_cause.values()
