@@ -199,6 +199,96 @@ new,Windows Server 2025,,,B,2 x 8
     assert {row[1]: row[0] for row in book.active.values}["new"] == "Fine"
 
 
+MIXED = """\
+Cluster,Server,OS,Software,Cluster software,Cores
+files,f1,Windows Server 2019,,WSFC,1
+files,f2,Windows Server 2016,,WSFC,2
+files,f3,Windows Server 2016,,WSFC,4
+reversed,r1,Windows Server 2016,,WSFC,8
+reversed,r2,Windows Server 2016,,WSFC,16
+reversed,r3,Windows Server 2019,,WSFC,32
+web,w1,Windows Server 2025,,WSFC,1
+web,w2,Windows Server 2025,Tomcat 8.5,WSFC,2
+web,w3,Windows Server 2025,Tomcat 9,WSFC,4
+web,w4,Windows Server 2025,Tomcat 8.5.100,WSFC,8
+sql,s1,Windows Server 2022,SQL Server 2022,WSFC,1
+sql,s2,Windows Server 2022,SQL Server 2014,WSFC,2
+ha,h1,RHEL 8.10,,Pacemaker,1
+ha,h2,RHEL 7.9,,Pacemaker,2
+blank,b.one.example,Windows Server 2012 R2,,WSFC,1
+blank,b.two.example,,,WSFC,2
+"""
+
+
+def count_in_budget(tmp_path, text):
+    """Return the product or the total's target, and the systems, servers and cores, of each line for the next twelve months."""
+    make.plan_fleet(ask(tmp_path, text), Request(), tmp_path / "a.xlsx", quiet, CACHE)
+    lines = read_budget(openpyxl.load_workbook(tmp_path / "a.xlsx"), "Budget")
+    return {(line[2], line[3] or line[4]): line[5:8] for line in lines}
+
+
+def test_a_line_of_the_budget_counts_only_the_servers_with_its_product(tmp_path):
+    assert count_in_budget(tmp_path, MIXED) == {
+        ("Buy paid support", "Windows Server 2016"): (2, 4, 30),
+        ("New release", "Windows Server 2016"): (2, 4, 30),
+        ("New release", "Apache Tomcat 8.5"): (1, 2, 10),
+        ("New release", "Apache Tomcat 9.0"): (1, 1, 4),
+        ("New release", "SQL Server 2014"): (1, 1, 2),
+        ("New release", "RHEL 7"): (1, 1, 2),
+        ("New release", "RHEL 8"): (1, 1, 1),
+        ("New release", "Windows Server 2012 R2"): (1, 1, 1),
+        ("New release", "an unknown release"): (1, 1, 2),
+        # The totals.
+        ("New release", "Apache Tomcat 11.0"): (1, 3, 14),
+        ("New release", "RHEL 10"): (1, 2, 3),
+        ("New release", "Windows Server 2025"): (1, 2, 3),
+        ("Buy paid support", "All in the next twelve months"): (2, 4, 30),
+        ("New release", "All in the next twelve months"): (6, 12, 52),
+    }
+
+
+def test_paid_support_counts_only_the_servers_that_are_known_to_need_it(tmp_path):
+    text = """\
+Cluster,Server,OS,Software,Cluster software,Cores,Extended Support
+blank,b1,Windows Server 2016,,WSFC,4,
+blank,b2,,,WSFC,8,
+ha,h1,RHEL 7.9,,Pacemaker,1,RHEL ELS until 2027-06-30
+ha,h2,RHEL 7.9,,Pacemaker,2,RHEL ELS until 2027-06-30
+"""
+    counts = count_in_budget(tmp_path, text)
+
+    assert counts["Buy paid support", "Windows Server 2016"] == (1, 1, 4)
+    assert counts["Buy paid support", "an unknown release"] == (1, 1, 8)
+    assert counts["Renew paid support", "RHEL 7"] == (1, 2, 3)
+
+
+def test_the_budget_counts_no_vcenter_among_the_hosts(tmp_path):
+    text = """\
+Cluster,Server,OS,Cores
+prod,e1,VMware ESXi 8.0 U3,32
+prod,e2,VMware ESXi 7.0 U3,16
+,vcsa,VMware vCenter Server 8.0 U3,4
+"""
+    counts = count_in_budget(tmp_path, text)
+
+    assert counts["New release", "vSphere 7.0"] == (1, 1, 16)
+    assert counts["New release", "vSphere 8.0"] == (1, 1, 32)
+    assert counts["New release", "vSphere 9.1"] == (1, 2, 48)
+    assert counts["New release", "VMware vCenter Server 8.0"] == (1, 1, 4)
+
+
+def test_a_purchase_is_noted_only_on_the_release_that_it_is_for(tmp_path):
+    text = """\
+Cluster,Server,OS,Cluster software,Extended Support
+ha,h1,RHEL 8.10,Pacemaker,
+ha,h2,RHEL 7.9,Pacemaker,RHEL ELS until 2027-06-30
+"""
+    judging.check_fleet(ask(tmp_path, text), None, quiet, CACHE, answers=tmp_path / "a.xlsx")
+
+    _, *rows = openpyxl.load_workbook(tmp_path / "a.xlsx")["Statement"].values
+    assert [row[3] for row in rows if "Extended Life Cycle Support" in (row[5] or "")] == ["RHEL 7"]
+
+
 def test_the_statement_names_each_server_and_no_hypervisor_without_a_version(tmp_path):
     text = """\
 Cluster,Server,OS,Hypervisor

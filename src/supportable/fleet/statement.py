@@ -47,8 +47,8 @@ class ListedSystem(NamedTuple):
     """Maps the text of each problem that somebody accepted as a risk in the console to the note on that."""
     unchecked: Sequence[StatementEntry] = ()
     """The entries of the programs that the answer says nothing about."""
-    cores: Sequence[int | None] = ()
-    """The cores of each of its machines, named or not. `None` is unknown."""
+    cores: Mapping[str, int | None] = {}
+    """The cores of each of its machines, by its name or placeholder. `None` is unknown."""
 
     @property
     def members(self) -> Sequence[str]:
@@ -223,8 +223,10 @@ def _choose_section(day: str, as_of: str) -> Section:
 def make_entry(row: StackRow, answer: Answer) -> StatementEntry:
     """Return the entry of one of the answer's products."""
     product = product_on_nodes(row)
-    # The waivers and the extended support that lift its end.
-    notes = [check.text for check in answer.other_checks if check.clause in row.clauses and (check.by_waiver or not row.paid)]
+    # The waivers and the extended support that lift its end. A purchase is described below, and only in the row of its release.
+    paid_clauses = {clause for other in answer.stack if other.paid for clause in other.clauses}
+    checks = [check for check in answer.other_checks if check.by_waiver or check.clause not in paid_clauses]
+    notes = [check.text for check in checks if check.clause in row.clauses]
     if row.nodes and product == row.product:  # Systems that share an answer have no names in it.
         notes.append(f"On {number(len(row.nodes))} of its machines.")
     if row.paid:

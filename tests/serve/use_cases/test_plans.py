@@ -134,6 +134,15 @@ def test_a_workbook_takes_the_plans_of_its_page_unless_the_facts_have_changed(co
         assert "Windows Server 2016" in budget and "2012" not in budget
 
 
+def test_the_budget_counts_only_the_servers_that_have_a_product(console):
+    text = "Cluster,Server,OS,Cluster software,Cores\n"
+    text += "half,Z1,Windows Server 2016,WSFC,1\nhalf,B2,Windows Server 2019,WSFC,2\nhalf,A3,Windows Server 2016,WSFC,4\n"
+    console.api.post("/fleets", files={"export": ("half.csv", text)}).raise_for_status()
+
+    lines = load_workbook(BytesIO(ready(console, "/plan", fleet="half", save="xlsx").content))["Budget"].values
+    assert {line[6:8] for line in lines if line[3] == "Windows Server 2016"} == {(2, 5)}
+
+
 def test_the_plan_of_one_system_can_stay_in_place(console):
     console.keep("hosts", [("hosts.yaml", b"role: Hyper-V\nos: Windows Server 2016\nnodes: 2\n")])
 

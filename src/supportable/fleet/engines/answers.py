@@ -22,6 +22,7 @@ from supportable.answer.sources import documents_of, rules_behind
 from supportable.evidence.waiver import Waiver
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CORES, NODES
+from supportable.facts.item_names import placeholder_name
 from supportable.fleet.answered import KEYS_MAX, NO_LIMIT, STATUSES, DeploymentAnswer, FleetAnswers, ProgressMessage, rank_counts
 from supportable.fleet.answers_counted import DeploymentGroup, Usage, count_answers, merge_causes
 from supportable.fleet.engines.answer_processes import answer_on_all_cores
@@ -36,7 +37,7 @@ from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX, deployment_wit
 from supportable.fleet.rows.terms import TERMS
 from supportable.fleet.rows.unchecked import UNCHECKED, read_unchecked
 from supportable.fleet.statement import FindAccepted, ListedSystem, StatementEntry, count_first_ends, name_skipped_ends
-from supportable.fleet.workbooks.system_names import list_machines, list_node_values
+from supportable.fleet.workbooks.system_names import list_node_values
 from supportable.formatting.numbers import number
 from supportable.formatting.words import capitalised
 from supportable.policy.engine.compile import Compiled
@@ -116,7 +117,7 @@ class AnswerCollector:
         self._listed_rows: list[Any] = []
         """Tables with the key, label and configuration of every row. Empty if the fleet has more than `keys_max` rows."""
         self._answers: list[Answer] = []
-        self._nodes: list[tuple[list[str], list[int | None]]] = []  # The names and cores of each listed row.
+        self._nodes: list[tuple[list[str | None], list[int | None]]] = []  # The names and cores of each listed row.
         self._unchecked_cells: list[str | None] = []
         """The cell of `UNCHECKED` for each of the `_listed_rows`."""
         self._unchecked_kinds: set[tuple[str | None, int]] = set()
@@ -162,7 +163,7 @@ class AnswerCollector:
         unchecked = batch.column(UNCHECKED).to_pylist() if UNCHECKED in batch.schema.names else [None] * batch.num_rows
         if self._listed_rows:
             self._unchecked_cells += unchecked
-            self._nodes += zip(list_machines(batch), list_node_values(batch, CORES), strict=True)
+            self._nodes += zip(list_node_values(batch, "name"), list_node_values(batch, CORES), strict=True)
         if any(unchecked):
             self._unchecked_kinds.update(zip(unchecked, index_of_row.tolist(), strict=True))
         return index_of_row
@@ -284,7 +285,9 @@ class AnswerCollector:
         """Yield each deployment with its answer and its accepted risks."""
         answers = self.answers()
         for (key, owner, index), (names, cores), unchecked in zip(self.list_systems(), self._nodes, self._unchecked_cells, strict=False):
-            system = ListedSystem(key, owner or "", answers[index], names, unchecked=self._list_unchecked(unchecked, index), cores=cores)
+            machines, entries = list(filter(None, names)), self._list_unchecked(unchecked, index)
+            cores_by_name = {name or placeholder_name(place + 1): cores[place] for place, name in enumerate(names)}
+            system = ListedSystem(key, owner or "", answers[index], machines, unchecked=entries, cores=cores_by_name)
             yield system._replace(accepted=self._find_accepted(key, system.answer)) if self._find_accepted else system
 
     def _list_unchecked(self, cell: str | None, index: int) -> list[StatementEntry]:

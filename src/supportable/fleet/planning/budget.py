@@ -2,7 +2,7 @@
 
     2027 Q1  DBA  New release  SQL Server 2016  SQL Server 2022  2 systems  4 servers  64 cores
 
-One sheet has the next twelve months, and another the later years. A system counts in each line that it has work in.
+One sheet has the next twelve months, and another the later years. A server counts in each line that it has work in.
 The hosts below guests (virtual machines) are upgraded once, when the first needs it.
 """
 
@@ -12,6 +12,7 @@ from typing import NamedTuple
 from supportable.answer.groups import URGENT, is_soon
 from supportable.fleet.planning.configuration_plans import ConfigurationPlan, Outcome
 from supportable.fleet.planning.tasks import MoveKind, ReleaseMove
+from supportable.fleet.reports.plan_words import name_item
 from supportable.fleet.statement import YEAR_DAYS, ListedSystem
 from supportable.fleet.workbooks.columns import Cell, Column, Sheet
 from supportable.formatting.numbers import many, number
@@ -23,11 +24,12 @@ _NOT_PLANNED = ReleaseMove("", "See the fix on the first sheet", MoveKind.NOT_PL
 
 
 class _Booking(NamedTuple):
-    """One move of one system, or of the hosts below it."""
+    """One move of one server, or of the host below it."""
 
     move: ReleaseMove
     day: str
     system: ListedSystem
+    server: str
     owner: str
     is_on_hosts: bool = False
     is_below_guest: bool = False
@@ -42,21 +44,24 @@ class _Line(NamedTuple):
     bookings: Sequence[_Booking]
 
     @property
-    def systems(self) -> list[ListedSystem]:
-        """Each of its systems once, without guests whose hosts have the work."""
-        return list({id(booking.system): booking.system for booking in self.bookings if not booking.is_below_guest}.values())
+    def systems(self) -> set[str]:
+        """The names of its systems, without guests whose hosts have the work."""
+        return {booking.system.name for booking in self.bookings if not booking.is_below_guest}
 
     @property
     def cores(self) -> list[int | None]:
         """The cores of each of its servers."""
-        return [count for system in self.systems for count in system.cores or [None] * (len(system.machines) or 1)]
+        servers = {(booking.system.name, booking.server): booking.system for booking in self.bookings if not booking.is_below_guest}
+        return [system.cores.get(server) for (_, server), system in servers.items()]
 
 
-def make_budget(systems: Sequence[ListedSystem], plans: Iterable[ConfigurationPlan | None], today: str) -> list[Sheet[_Line]]:
-    """Return the sheets of the budget. `plans` has the plan of each system, or `None` if no rule covers it."""
+def make_budget(
+    systems: Sequence[ListedSystem], planned: Iterable[tuple[ConfigurationPlan | None, Sequence[str]]], today: str
+) -> list[Sheet[_Line]]:
+    """Return the sheets of the budget. `planned` has the plan of each system, if any, and its nodes in the order of that plan."""
     bookings: list[_Booking] = []
-    for system, plan in zip(systems, plans, strict=True):
-        bookings += _skip_stops(_list_bookings(system, plan, today))
+    for system, (plan, nodes) in zip(systems, planned, strict=True):
+        bookings += _skip_stops(_list_bookings(system, plan, nodes or [system.name], today))
     bookings = list(_share_hosts(bookings))
     columns: list[Column[_Line]] = [
         Column("Quarter", 10, lambda line: line.quarter),
@@ -77,25 +82,29 @@ def make_budget(systems: Sequence[ListedSystem], plans: Iterable[ConfigurationPl
     return sheets
 
 
-def _list_bookings(system: ListedSystem, plan: ConfigurationPlan | None, today: str) -> Iterator[_Booking]:
+def _list_bookings(system: ListedSystem, plan: ConfigurationPlan | None, servers: Sequence[str], today: str) -> Iterator[_Booking]:
     answer = system.answer
     tasks = plan.work if plan else ()
     lacks_full_plan = plan is None or not tasks or plan.outcome is Outcome.NO_WAY
     if lacks_full_plan and answer.group in URGENT:
         # It gets a line too, so that the budget does not look complete.
-        yield _Booking(_NOT_PLANNED, today if answer.needs_action else answer.until or today, system, system.owner)
+        day = today if answer.needs_action else answer.until or today
+        yield from (_Booking(_NOT_PLANNED, day, system, server, system.owner) for server in servers)
     for task in tasks:
-        for move in task.moves or [ReleaseMove("", "; ".join(task.titles), MoveKind.OTHER)]:
+        other_work = [ReleaseMove("", "; ".join(task.titles), MoveKind.OTHER, node) for node in task.lagging_nodes or [None]]
+        for move in task.moves or other_work:
             # Extended support makes time for the other steps, so it must be bought at once.
             day = today if move.kind is MoveKind.EXTENSION else max(due_day(task.due, today=today), today)
-            yield _Booking(move, day, system, system.owner, task.hosts is not None, task.is_on_hosts_of_guest)
+            for server in servers:
+                if move.node is None or name_item(move.node, servers) == server:
+                    yield _Booking(move._replace(node=None), day, system, server, system.owner, bool(task.hosts), task.is_on_hosts_of_guest)
 
 
 def _skip_stops(bookings: Iterable[_Booking]) -> list[_Booking]:
-    """Join the upgrades of a system within a year: A to B and B to C become A to C, which is needed on the day of the first."""
+    """Join the upgrades of a server within a year: A to B and B to C become A to C, which is needed on the day of the first."""
     joined: list[_Booking] = []
     for booking in bookings:
-        recent = [earlier for earlier in joined if is_soon(booking.day, earlier.day, YEAR_DAYS)]
+        recent = [earlier for earlier in joined if earlier.server == booking.server and is_soon(booking.day, earlier.day, YEAR_DAYS)]
         stops = [earlier for earlier in recent if booking.move.kind is MoveKind.UPGRADE and earlier.move.target == booking.move.product]
         joined = [earlier for earlier in joined if earlier not in stops]
         joined += [stop._replace(move=ReleaseMove(stop.move.product, booking.move.target)) for stop in stops] or [booking]
@@ -153,8 +162,8 @@ def _add_cores(line: _Line) -> Cell:
 def _name_systems(line: _Line) -> list[str]:
     if line.quarter == _TOTAL:
         return ["Each server is counted once."]
-    names = sorted(system.name for system in line.systems)
+    names = sorted(line.systems)
     texts = [list_names(names[:ROWS_MAX], len(names))] if names else []
-    if guests := sum(booking.is_below_guest for booking in line.bookings):
+    if guests := len({booking.system.name for booking in line.bookings if booking.is_below_guest}):
         texts.append(f"The hosts of {many(guests, 'guest')}; only hosts that the inventory lists are counted.")
     return texts

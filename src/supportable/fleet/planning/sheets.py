@@ -61,7 +61,7 @@ def add_plans(sheets: Sheets, planned: Sequence[PlannedSystem], jobs: Iterable[J
         sheets.systems[index] = row
     if hosts := [_HostsRow(job, job.hosts) for job in jobs if job.hosts and job.hosts.guests]:
         sheets.of_plan.append(Sheet(_HOSTS_SHEET, _list_hosts_columns(today), hosts))
-    sheets.of_plan += make_budget([row.system for row in sheets.systems], [system.plan for system in planned], today)
+    sheets.of_plan += make_budget([row.system for row in sheets.systems], planned, today)
 
 
 def _list_hosts_columns(today: str) -> list[Column[_HostsRow]]:

@@ -17,13 +17,15 @@ A `PlanSummary` has the same phases and steps in words.
 
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
-from itertools import takewhile
+from itertools import takewhile, zip_longest
 from typing import NamedTuple
 
 from supportable.answer.answer import Answer
 from supportable.answer.problem import Problem
+from supportable.answer.stack_row import Layer
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CLOUD, HYPERVISOR, HYPERVISOR_VERSION, OS_RELEASE, VIRTUAL, WORKLOAD_RELEASE
+from supportable.facts.programs import Presence
 from supportable.facts.scopes import KnownValues
 from supportable.fleet.answered import HostUpgrade
 from supportable.formatting.words import capitalised, day_in_words, printable
@@ -41,11 +43,13 @@ from supportable.policy.tables.procedures import host_fields
 from supportable.products.applications import name_application, read_application
 from supportable.products.catalogue import find_listed_program
 from supportable.products.ends import Machine, find_support
+from supportable.products.release_names import is_same_release
 from supportable.upgrades.releases import name_major_release
 
 _CHECK_PROGRAMS = "Test the applications on each new release that has only end dates. They and its requirements were not checked."
 _CHECK_HOST = "First check that the host supports a virtual machine's new operating system: the host's release is not known."
 _RELEASE_FIELDS = (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR_VERSION)
+_UNKNOWN_RELEASE = "an unknown release"
 _NEEDED_BY_GUEST = "The new release of a guest needs it."
 
 
@@ -65,6 +69,8 @@ class ReleaseMove(NamedTuple):
     product: str
     target: str
     kind: MoveKind = MoveKind.UPGRADE
+    node: str | None = None
+    """The node that needs it, as the plan names that; `None` for all nodes."""
 
 
 class Task(NamedTuple):
@@ -154,10 +160,23 @@ def list_work(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, ...]:
     first_own_index = next((index for index, task in enumerate(tasks) if task.hosts is None), None)
     if offers and first_own_index is not None:
         purchase = make_plain_step(printable(f"Arrange {name_offers(offers)}"), " ".join(plan_summary.urgent), impact="none")
-        extensions = [ReleaseMove(printable(offer.product or ""), printable(offer.name), MoveKind.EXTENSION) for offer in offers]
+        extensions = [move for offer in offers for move in list_purchases(offer.product or "", offer.name, MoveKind.EXTENSION, advice)]
         first = tasks[first_own_index]
         tasks[first_own_index] = first._replace(steps=(purchase, *first.steps), moves=(*extensions, *first.moves))
     return tuple(tasks)
+
+
+def list_purchases(product: str, name: str, kind: MoveKind, advice: Advice) -> list[ReleaseMove]:
+    """Return the purchase of support for a release, on the nodes that run it."""
+    move = ReleaseMove(printable(product), printable(name), kind)
+    row = next((row for row in advice.before.stack if is_same_release(row.product, product)), None)
+    if row and row.nodes:
+        return [move._replace(node=node) for node in row.nodes]
+    if row and row.layer is Layer.OPERATING_SYSTEM and advice.start.nodes:
+        # The answer only assumes that a node without a release is like the others.
+        unknown = move._replace(product=_UNKNOWN_RELEASE)
+        return [(move if OS_RELEASE in node.values else unknown)._replace(node=node.name) for node in advice.start.nodes]
+    return [move]
 
 
 def _is_guest(deployment: Deployment) -> bool:
@@ -175,8 +194,9 @@ def _split_off_hosts(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, .
     host_steps = [scheduled for scheduled in advice.steps if scheduled.site is Site.HOSTS]
     is_guest = _is_guest(advice.start)
     clauses_fixed_on_hosts = {rule.clause.id for scheduled in host_steps for rule in scheduled.step.unmet_without}
+    field = host_steps[0].step.field
     # These two describe the hosts at the current step of the plan. Each upgrade of the hosts updates them.
-    host_release = _name_present_release(host_steps[0], advice.start)
+    host_release = min((_name_release(field, node) for node in advice.start.node_views() if field in node), default=_UNKNOWN_RELEASE)
     host_problems = [problem.text for problem in _list_problems_of_hosts(advice.before) if problem.clause in clauses_fixed_on_hosts]
     own_problems = [problem.text for problem in advice.before.findings if problem.text not in host_problems]
 
@@ -245,11 +265,6 @@ def _name_reached_release(scheduled: ScheduledStep) -> str:
     return _name_release(scheduled.step.field, scheduled.facts) if scheduled.step.field in scheduled.facts else scheduled.release_name or ""
 
 
-def _name_present_release(first: ScheduledStep, start: Deployment) -> str:
-    names = (_name_release(first.step.field, node) for node in start.node_views() if first.step.field in node)
-    return min(names, default="an unknown release")
-
-
 def _list_phases(advice: Advice, plan_summary: PlanSummary) -> Iterator[tuple[Phase, list[_Step]]]:
     for phase, summary in zip(advice.work, plan_summary.phases or plan_summary.meanwhile, strict=False):
         first, *others = summary.steps
@@ -282,23 +297,27 @@ def _make_task(phase: Phase, steps: Sequence[_Step], advice: Advice, problems: S
         lagging_nodes=lagging_nodes,
         checks=checks,
         hours=hours,
-        moves=tuple(move for step in steps if (move := _find_move(step.scheduled, advice))),
+        moves=tuple(move for step in steps for move in _list_moves(step.scheduled, advice) if move.product != move.target),
     )
 
 
-def _find_move(scheduled: ScheduledStep, advice: Advice) -> ReleaseMove | None:
-    """Return the change of release that a step makes. An update within a release is none."""
+def _list_moves(scheduled: ScheduledStep, advice: Advice) -> Iterator[ReleaseMove]:
+    """Yield the release that each node has before a step and after it. For an update within a release, both are the same."""
     field = scheduled.step.field
-    if scheduled.program:
-        product, target = scheduled.program.old.full_name, scheduled.program.new.full_name
+    if change := scheduled.program:
+        present = [program for program in advice.start.programs if program.presence is not Presence.MENTIONED]
+        nodes = {change.old.node, *(program.node for program in present if program.full_name in change.other_names)}
+        for node in sorted(nodes):
+            yield ReleaseMove(printable(change.old.full_name), printable(change.new.full_name), node=node or None)
     elif field in _RELEASE_FIELDS:
         steps_before = takewhile(lambda step: step is not scheduled, advice.steps)
         earlier = [step for step in steps_before if step.step.field == field and not step.program]
-        product = _name_reached_release(earlier[-1]) if earlier else _name_present_release(scheduled, advice.start)
-        target = _name_reached_release(scheduled)
-    else:
-        return None
-    return ReleaseMove(printable(product), printable(target)) if product != target else None
+        for name, facts in zip_longest((node.name for node in advice.start.nodes), advice.start.member_views()):
+            if scheduled.nodes and name not in scheduled.nodes:
+                continue
+            releases = [_name_release(field, facts) if field in facts else _UNKNOWN_RELEASE]
+            releases += [_name_reached_release(step) for step in earlier if not step.nodes or name in step.nodes]
+            yield ReleaseMove(printable(releases[-1]), printable(_name_reached_release(scheduled)), node=name)
 
 
 def _count_hours(scheduled: ScheduledStep, advice: Advice) -> int:

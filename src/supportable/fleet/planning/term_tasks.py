@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from supportable.answer.answer import Answer
-from supportable.fleet.planning.tasks import MoveKind, ReleaseMove, Task, make_plain_step
+from supportable.fleet.planning.tasks import MoveKind, Task, list_purchases, make_plain_step
 from supportable.formatting.words import capitalised, printable
 from supportable.plan.output.offer_words import describe_renewal, name_renewal
 from supportable.plan.schedule.advice import Advice
@@ -17,7 +17,8 @@ def follow_terms(tasks: Sequence[Task], advice: Advice) -> tuple[Task, ...]:
         tasks = [task._replace(due=end, fixes_problem=False) if isinstance(task.due, Now) else task for task in tasks]
     elif not advice.renewals:
         return tuple(tasks)
-    return tuple(sorted((*map(_make_renewal, advice.renewals), *tasks), key=lambda task: due_order(task.due)))
+    renewals = [_make_renewal(renewal, advice) for renewal in advice.renewals]
+    return tuple(sorted((*renewals, *tasks), key=lambda task: due_order(task.due)))
 
 
 def _find_end_of_acceptance(answer: Answer) -> Deadline | None:
@@ -28,8 +29,8 @@ def _find_end_of_acceptance(answer: Answer) -> Deadline | None:
     return earliest([*acceptances, *products])
 
 
-def _make_renewal(renewal: Renewal) -> Task:
+def _make_renewal(renewal: Renewal, advice: Advice) -> Task:
     due = Deadline(renewal.day, printable(f"the paid support for {renewal.product} ends"))
     step = make_plain_step(name_renewal(renewal), describe_renewal(renewal), impact="none")
-    move = ReleaseMove(printable(renewal.product), printable(capitalised(renewal.name)), MoveKind.RENEWAL)
-    return Task(due, why=(f"{capitalised(due.because)}.",), steps=(step,), hours=0, moves=(move,))
+    moves = list_purchases(renewal.product, capitalised(renewal.name), MoveKind.RENEWAL, advice)
+    return Task(due, why=(f"{capitalised(due.because)}.",), steps=(step,), hours=0, moves=tuple(moves))

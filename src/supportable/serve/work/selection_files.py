@@ -15,6 +15,7 @@ from supportable.answer.make import answer_of
 from supportable.checking.check import check_reading
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import CORES, NODES
+from supportable.facts.item_names import placeholder_name
 from supportable.fleet.engines.answers import AnswerCollector
 from supportable.fleet.engines.arrow import schema_of
 from supportable.fleet.engines.contracts import drop_expired_contracts
@@ -97,7 +98,7 @@ def _list_systems(
         answer = shared.setdefault((id(answer), overdue), answer.with_overdue(overdue))
         accepted = risks.describe(system.id, system.owner, [summarise_problem(problem, answer.findings) for problem in answer.findings])
         owner = "" if system.owner == NO_OWNER else system.owner
-        cores = [node.get(CORES) for node in system.row.get(NODES, ())]
+        cores = {node.get("name") or placeholder_name(place): node.get(CORES) for place, node in enumerate(system.row.get(NODES, ()), 1)}
         systems.append(ListedSystem(system.name, owner, answer, system.node_names, accepted=accepted, cores=cores))
     return systems
 
