@@ -289,6 +289,16 @@ ha,h2,RHEL 7.9,Pacemaker,RHEL ELS until 2027-06-30
     assert [row[3] for row in rows if "Extended Life Cycle Support" in (row[5] or "")] == ["RHEL 7"]
 
 
+def test_on_paper_the_pages_have_numbers_and_a_step_comes_before_its_checks(tmp_path):
+    text = "Server,OS,Hypervisor\nguest,Windows Server 2012 R2,VMware\n"
+    plan = make.plan_fleet(ask(tmp_path, text), Request(), tmp_path / "a.xlsx", quiet, CACHE)
+
+    book = openpyxl.load_workbook(tmp_path / "a.xlsx")
+    (job,), fix = plan.work, book.active["F2"].value
+    assert fix.index(job.steps[0]) < fix.index(job.checks[0])
+    assert all("&P" in (sheet.oddFooter.right.text or "") for sheet in book)
+
+
 def test_the_statement_names_each_server_and_no_hypervisor_without_a_version(tmp_path):
     text = """\
 Cluster,Server,OS,Hypervisor

@@ -19,7 +19,6 @@ from supportable.answer.caveats import EndKind
 from supportable.answer.endings import list_system_ends
 from supportable.answer.groups import SOON_DAYS, is_soon
 from supportable.answer.output.stack_words import KEEP_UPDATING, describe_row_briefly, product_on_nodes
-from supportable.answer.problem import Problem
 from supportable.answer.stack_row import Layer, PaidSupport, RowStatus, StackRow
 from supportable.answer.status import NOT_SUPPORTED
 from supportable.formatting.numbers import many, number
@@ -232,7 +231,8 @@ def make_entry(row: StackRow, answer: Answer) -> StatementEntry:
     if row.paid:
         notes += _describe_purchase(row.paid, answer.as_of)
     if row.has_ended:
-        problem = next((problem for problem in answer.shown_problems if _is_end_of(row, problem)), None)
+        problems = [problem for problem in answer.shown_problems if problem.clause in row.clauses]
+        problem = next((problem for problem in problems if (problem.last_day, problem.address) == (row.ended, row.dates_page)), None)
         if row.status is RowStatus.LIMITED:
             notes.append(_describe_status(row, answer))
         elif problem and problem.unless:
@@ -262,10 +262,6 @@ def _describe_purchase(paid: PaidSupport, as_of: str) -> Iterator[str]:
     if paid.regular_end:
         support = "The vendor's support" if paid.provider else "Regular support"
         yield f"{support} {'ended' if paid.regular_end < as_of else 'ends'} on {day_in_words(paid.regular_end)}."
-
-
-def _is_end_of(row: StackRow, problem: Problem) -> bool:
-    return problem.clause in row.clauses and (problem.last_day, problem.address) == (row.ended, row.dates_page)
 
 
 def _describe_undated(row: StackRow, answer: Answer) -> str:

@@ -34,8 +34,8 @@ from supportable.formatting.words import day_in_words, printable
 
 SYSTEMS_MAX = 1_048_575
 """The rows of a sheet in Excel, without the header. A longer statement continues on further sheets."""
-_FOOTER_MAX = 250
-"""Excel allows 255 characters, with the codes for their place."""
+_FOOTER_MAX = 230
+"""Excel allows 255 characters, with the page number and the codes for their places."""
 _HEADER, _TEXT, _DATE = "Header", "Text", "Day"
 """The names of cell styles. Each group also has a style, named by its label."""
 _FILLS = {"unsupported": "F8CBCB", "limited": "FFE9A8", "open": "D6E0F0", "full": "CDEBD0"}
@@ -117,6 +117,7 @@ def _add_sheets(book: Any, sheets: Sheets, as_of: str) -> None:
     for sheet in book.worksheets:
         sheet.oddHeader.left.text = headline if sheet.title == title else f"{sheet.title}: systems{on_day}"
         sheet.oddFooter.left.text = footer
+        sheet.oddFooter.right.text = "Page &P of &N"
 
 
 def _list_counts(systems: Sequence[ListedSystem], statement_rows: Sequence[StatementRow]) -> Iterator[SummaryRow]:

@@ -151,9 +151,10 @@ def _describe_tasks(tasks: Iterable[Task], nodes: Sequence[str]) -> Iterator[str
             yield f"Now: {first}"
             first, *others = others
         waiting = [f"Wait until its hosts have {task.waits_for} ({_SEE_HOSTS})."] if task.waits_for else []
-        yield " ".join([when, *waiting, *task.checks, first])
+        yield " ".join([when, *waiting, first])
         yield from describe_lagging_nodes(task, nodes)
         yield from (f"{when} {title}" for title in others)
+        yield from task.checks
 
 
 def _list_instructions(plan: ConfigurationPlan) -> Iterator[str]:

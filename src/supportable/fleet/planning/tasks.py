@@ -46,7 +46,7 @@ from supportable.products.ends import Machine, find_support
 from supportable.products.release_names import is_same_release
 from supportable.upgrades.releases import name_major_release
 
-_CHECK_PROGRAMS = "Test the applications on each new release that has only end dates. They and its requirements were not checked."
+_CHECK_PROGRAMS = "First test your applications on each new release that has only end dates: its requirements were not checked."
 _CHECK_HOST = "First check that the host supports a virtual machine's new operating system: the host's release is not known."
 _RELEASE_FIELDS = (OS_RELEASE, WORKLOAD_RELEASE, HYPERVISOR_VERSION)
 _UNKNOWN_RELEASE = "an unknown release"
@@ -209,7 +209,8 @@ def _split_off_hosts(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, .
                 task = _make_task(phase, [step], advice, host_problems or [_NEEDED_BY_GUEST])
                 # The effort counts for the hosts themselves, and not again for each guest.
                 hours = 0 if is_guest else task.hours
-                host_tasks.append(task._replace(hosts=HostUpgrade(host_release, is_guest), hours=hours))
+                upgrade = HostUpgrade(host_release, is_guest)
+                host_tasks.append(task._replace(hosts=upgrade, hours=hours))
                 # From vSphere 6.5, the first step reaches 7.0. That has ended too, which is the reason for the second.
                 host_release = _name_reached_release(step.scheduled)
                 if step.scheduled.after is not None:
@@ -217,7 +218,7 @@ def _split_off_hosts(advice: Advice, plan_summary: PlanSummary) -> tuple[Task, .
             else:
                 own_steps.append(step)
                 if host_tasks and _must_wait_for(host_tasks[-1], step, phase):
-                    host_tasks[-1] = _mark_as_awaited(host_tasks[-1])
+                    host_tasks[-1] = host_tasks[-1]._replace(hosts=upgrade._replace(is_awaited=True))
                     waits_for = host_release
         if own_steps:
             has_host_steps = len(own_steps) < len(steps)
@@ -230,11 +231,6 @@ def _must_wait_for(host_task: Task, step: _Step, phase: Phase) -> bool:
     """Whether a guest's step waits for its hosts: it is a new operating system or a validation, and the hosts are due now or with it."""
     are_hosts_due = isinstance(host_task.due, Now) or last_day(host_task.due) == last_day(phase.due)
     return are_hosts_due and step.scheduled.step.field in (OS_RELEASE, VALIDATION)
-
-
-def _mark_as_awaited(host_task: Task) -> Task:
-    assert host_task.hosts is not None
-    return host_task._replace(hosts=host_task.hosts._replace(is_awaited=True))
 
 
 def _with_own_date(phase: Phase, advice: Advice) -> Phase:
