@@ -54,3 +54,11 @@ def test_as_the_platform_of_a_guest_it_stands_for_vsphere():
 @pytest.mark.parametrize("appliance", ["vCenter 8", "PAN-OS 11.1"])
 def test_a_virtual_appliance_is_no_host(appliance):
     assert "hosts" not in ADVISOR.check({"os": appliance, "hypervisor": "ESXi 8"}, as_of=DAY).answer.headline
+
+
+@pytest.mark.parametrize("words", ["vcenter 7 with esxi 8 hosts", "esxi 8 hosts with vcenter 7"])
+def test_beside_its_hosts_each_keeps_its_own_release(words):
+    answer = ADVISOR.ask(words, as_of=DAY).answer
+
+    assert answer.group == "act-now"
+    assert list_ends(answer) == [("VMware vCenter Server 7.0", "2025-10-02"), ("VMware vSphere 8", "2027-10-11")]

@@ -14,6 +14,7 @@ phrases:
     unless: ["{!vcenter} {nodes.hypervisor_version}", "vcenter [server] {version} ... (to {version}|vcenter [server] {version})"]
     sets: {nodes.hypervisor: vmware}
     implies: {nodes.hypervisor_version: $1, nodes.virtual: true}
-
-pairs:
-  - {pair: nodes.hypervisor_version, near: ["vcenter [server] {version}"], unless: ["to ({version}|{nodes.hypervisor_version})"], keeps: older, also: [manage]}
+  # Where the hosts have a release of their own, that of vCenter is only its own. The table of programs has its dates.
+  - say: ["{!{!vcenter}} {nodes.hypervisor_version}"]
+    near: ["{!vcenter} {nodes.hypervisor_version}"]
+    sets: {nodes.hypervisor: vmware}
