@@ -1,5 +1,9 @@
 """Replies that describe one server never make two of it."""
 
+import json
+
+import pytest
+
 from supportable import Advisor
 from supportable.evidence.plain_values import deployment_from, with_answers
 from supportable.evidence.read import Reading
@@ -42,3 +46,15 @@ def test_an_interview_asks_for_the_nodes_where_only_two_are_allowed():
     assert "nodes" in [question.field for question in advise("Standard").questions]
     assert "nodes" not in [question.field for question in advise("Enterprise").questions]
     assert advise("Standard", nodes=3).question.field == "workload.possible_owners"
+
+
+@pytest.mark.system("judges a fleet by all packs")
+def test_a_row_that_says_no_cluster_is_not_asked_for_its_software_beside_a_cluster(command, tmp_path):
+    rows = ["solo,no cluster", "blank,", "db1,moss", "db2,moss"]
+    (tmp_path / "servers.csv").write_text("Server,Cluster,OS\n" + "".join(f"{row},Windows Server 2022\n" for row in rows))
+
+    def is_asked(key):
+        answer = json.loads(command("fleet", "explain", "servers.csv", key, "--format", "json", cwd=tmp_path).stdout)["answer"]
+        return any("cluster.service" in question["fields"] for question in answer["questions"])
+
+    assert [key for key in ("solo", "blank", "moss") if is_asked(key)] == ["blank"]

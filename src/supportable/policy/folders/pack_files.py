@@ -58,7 +58,9 @@ def pack_folders_in(paths: Sequence[Path]) -> list[Path]:
 
 def read_files(folder: Path, parts: Sequence[str] = PACK_PARTS) -> FileContents:
     """Return `pack.yaml` and the other files of a pack in a fixed order."""
-    paths = [*([] if folder == BASE else [folder / "pack.yaml"]), *(path for part in parts for path in sorted(folder.glob(part)))]
+    paths = [] if folder == BASE else [folder / "pack.yaml"]
+    for part in parts:
+        paths += sorted(folder.glob(part), key=lambda path: path.parts)  # On Windows, paths themselves sort without regard to case.
     try:
         return [(f"{folder.name}/{path.relative_to(folder).as_posix()}", path.read_bytes()) for path in paths]
     except OSError as error:

@@ -14,6 +14,7 @@ from supportable.facts.deployment import derive
 from supportable.facts.fact import ABSENT
 from supportable.facts.field_names import CLUSTER_SOFTWARE, NODE_FIELD_OF, NODES, OS_RELEASE
 from supportable.facts.fields import FIELDS
+from supportable.facts.identity import CLUSTER_NAME
 from supportable.fleet.inventory.cells import FieldCells, FieldCoder, unknown_cells
 from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import may_be_absent
@@ -42,6 +43,11 @@ class BatchBuilder:
             columns[owner_column] = columns[owner_column].fill_null(self._mapping.owner)
         columns |= dict(listings)
         self._everywhere.fill(columns, cells, None)
+        if _can_say_no_cluster(self._mapping):
+            says_so = pyarrow.array([key in self._everywhere.unclustered_keys for key in keys.to_pylist()], pyarrow.bool_())
+            is_alone = pc.and_(says_so, columns[CLUSTER_NAME].is_null())  # A cluster may have the name of such a machine.
+            has_none = pc.and_(is_alone, find_unstated_rows(CLUSTER_SOFTWARE, columns, cells))
+            columns[absent_column(CLUSTER_SOFTWARE)] = pc.or_(columns[absent_column(CLUSTER_SOFTWARE)], has_none)
         if self._mapping.infer_cluster_software:
             self._inference.fill(columns, find_unstated_rows(CLUSTER_SOFTWARE, columns, cells))
         return pyarrow.RecordBatch.from_pydict(columns)
@@ -81,7 +87,14 @@ def _list_absent_fields(mapping: InventoryMapping) -> set[str]:
     by_columns = {field for column in mapping.all_columns for field in _absent_fields(column)}
     if mapping.rows == "node":
         by_columns |= {node_field for field, node_field in NODE_FIELD_OF.items() if field in by_columns}
+    if _can_say_no_cluster(mapping):
+        by_columns.add(CLUSTER_SOFTWARE)
     return by_columns | {field for field, value in mapping.everywhere.items() if value is ABSENT}
+
+
+def _can_say_no_cluster(mapping: InventoryMapping) -> bool:
+    """Whether the key may say `no cluster`, and is about the machines' own clusters rather than those of their hosts."""
+    return bool(mapping.no_cluster) and CLUSTER_NAME in mapping.infer_cluster_software and CLUSTER_NAME in mapping.fields_of(None)
 
 
 def _absent_fields(column: Column) -> Iterator[str]:

@@ -16,6 +16,7 @@ from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.mapping.cell_values import IS_HOST, CellFacts, read_host
 from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, Column, InventoryMapping, listing_of
 from supportable.fleet.inventory.report import InventoryTally
+from supportable.fleet.inventory.rows.keyless import SAYS_NO_CLUSTER
 from supportable.fleet.rows.normal_form import KEY, absent_column, list_unread_systems
 from supportable.products.catalogue import is_appliance
 
@@ -31,6 +32,8 @@ class FleetWideFacts:
     def __init__(self, mapping: InventoryMapping, tally: InventoryTally) -> None:
         self._facts, self._tally = mapping.everywhere, tally
         self._lone_keys: set[str] = set()
+        self.unclustered_keys: set[str] = set()
+        """The machines whose cell for the cluster says `no cluster`."""
         self._cluster_column = _find_cluster_column(mapping) if CLUSTER_SOFTWARE in self._facts else None
         self._marked_fields = list(dict.fromkeys([*self._facts, CLUSTER_SOFTWARE]) if mapping.infer_cluster_software else self._facts)
         self._meanings: dict[object, Any] = {}
@@ -41,6 +44,8 @@ class FleetWideFacts:
 
     def note_lone_machines(self, table: Any, keys: Any) -> None:
         """Remember the machines of a batch that a column of clusters shows to be in none."""
+        if SAYS_NO_CLUSTER in table.schema.names:
+            self.unclustered_keys.update(keys.filter(table.column(SAYS_NO_CLUSTER)).to_pylist())
         if self._cluster_column:
             is_lone = pc.match_substring_regex(text_column(table.column(self._cluster_column)), NO_CLUSTER_PATTERN).fill_null(True)
             self._lone_keys.update(keys.filter(is_lone).to_pylist())

@@ -12,15 +12,16 @@ A row without a machine may be a title or a total, so none of this applies to it
 from typing import Any
 
 from supportable.errors import Place
-from supportable.fleet.inventory.cells import text_column
+from supportable.fleet.inventory.cells import is_among, text_column
 from supportable.fleet.inventory.formats.opening import RawBatch
 from supportable.fleet.inventory.lazy_libraries import numpy, pc
-from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, InventoryMapping
+from supportable.fleet.inventory.mapping.model import NO_CLUSTER_PATTERN, NOT_CLUSTERED, InventoryMapping
 from supportable.fleet.inventory.report import PARTLY_UNGROUPED, InventoryTally
 from supportable.fleet.inventory.row_kinds import rows_without_text
 from supportable.formatting.numbers import many
 
 OWN_KEY = "|key"
+SAYS_NO_CLUSTER = "|no cluster"
 
 
 class KeyFiller:
@@ -35,6 +36,7 @@ class KeyFiller:
         """Return a batch in which every machine either has a key or has been excluded.
 
         The key of a machine that is checked on its own goes in the extra column `OWN_KEY`, because it is not a cluster name.
+        Another, `SAYS_NO_CLUSTER`, tells those whose cell says so in these words from those whose cell may only be missing.
         """
         table, setting, cluster_column = raw.columns, self._mapping.without_key, self._mapping.key[-1]
         if setting is None or not table.num_rows:
@@ -51,6 +53,7 @@ class KeyFiller:
             self._last_keys[raw.place, name] = filled_down[-1].as_py()
             table = _replace_column(table, name, pc.if_else(has_machine, filled_down, key_part))
         clusters = text_column(table.column(cluster_column))
+        says_no_cluster = is_among(pc.utf8_lower(clusters), NOT_CLUSTERED)
         for word in self._mapping.no_cluster:
             # Emptied only now, so that it is neither filled from above nor read as `cluster.name`.
             clusters = pc.if_else(pc.equal(pc.utf8_lower(clusters), word), None, clusters)
@@ -63,6 +66,7 @@ class KeyFiller:
             self._tally.set_aside(raw.place, reason, reason, has_no_cluster.true_count, lost=False)
             return table.filter(pc.invert(has_no_cluster))
         self._tally.note_grouping(PARTLY_UNGROUPED)
+        table = table.append_column(SAYS_NO_CLUSTER, pc.and_(has_no_cluster, says_no_cluster))
         return table.append_column(OWN_KEY, pc.if_else(has_no_cluster, machines, clusters))
 
     def _note_empty_cells(self, count: int) -> None:
