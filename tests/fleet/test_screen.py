@@ -1,6 +1,7 @@
 """The screens of the fleet commands lead with what matters, and say each thing once."""
 
 import pytest
+from openpyxl import load_workbook
 
 pytestmark = pytest.mark.system("judges fleets by all packs")
 
@@ -83,3 +84,12 @@ def test_the_counts_are_printed_once_and_every_file_is_named(run, line, files):
     screen = run(f"fleet {line}")
     assert screen.count("Ends soon: 1") == 1
     assert screen.endswith("".join(f"{file}: written\n" for file in files))
+
+
+def test_a_workbook_after_o_is_that_of_the_answers(run):
+    """`fleet plan -o plan.xlsx` writes a workbook too."""
+    assert "short.xlsx: written" in run("fleet check one.csv -o short.xlsx")
+    run("fleet check one.csv --answers long.xlsx")
+
+    short, long = ({sheet.title: list(sheet.values) for sheet in load_workbook(name)} for name in ("short.xlsx", "long.xlsx"))
+    assert short == long

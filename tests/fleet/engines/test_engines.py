@@ -313,7 +313,7 @@ def test_an_existing_output_is_not_overwritten(asked, spark, connect_address, in
         (("--engine", "spark", "--master", "spark://{}"), {}, "cannot connect"),
         (("--engine", "spark", "--master", "no such master"), {}, "no such master"),
         (("--engine", "spark", "--remote", "http://{}"), {}, "http://127.0.0.1"),
-        (("--engine", "spark", "-o", "out.xlsx"), {}, "extension"),
+        (("--engine", "spark", "-o", "out.ods"), {}, "extension"),
         (("--engine", "spark", "-o", "/nowhere/at/all/out.csv"), {}, "/nowhere/at/all/out.csv"),
     ],
     ids=["engine", "master", "both", "java", "connect", "cluster", "wrong-master", "wrong-remote", "format", "folder"],

@@ -28,6 +28,7 @@ from supportable.fleet import judging, on_spark
 from supportable.fleet.answered import NO_LIMIT, PLANS_MAX
 from supportable.fleet.inventory.formats.interrupts import cancel_queries_on_interrupt
 from supportable.fleet.left_out import LeftOut
+from supportable.fleet.output.outputs import is_workbook
 from supportable.fleet.reports.headline import describe_unapplied_terms
 from supportable.fleet.reports.text import introduce_check
 from supportable.fleet.undated_software import render_advice
@@ -115,7 +116,7 @@ def _check_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="ENGINE",
         default="tables",
         help="tables (default: lookup tables, in this process), duckdb (a slower cross-check, one distinct row at a time), "
-        "spark (needs `supportable[spark]`, and Java or --remote; OUT is then a folder of .parquet, .csv or .jsonl files)",
+        "spark (needs the extra `spark`, and Java or --remote; OUT is then a folder of .parquet, .csv or .jsonl files)",
     )
     parser.add_argument(
         "--master", metavar="URL", help="with --engine spark: a master such as local[4] or spark://HOST:PORT (default: local[*])"
@@ -126,7 +127,7 @@ def _check_arguments(parser: argparse.ArgumentParser) -> None:
         "--output",
         metavar="OUT",
         help="write one row per system and vendor to a file (.parquet, .csv, .jsonl or .ndjson; text formats also .gz) or a new table: "
-        "duckdb:FILE#TABLE, sqlite:FILE#TABLE, postgresql://USER@HOST/DATABASE#TABLE",
+        "duckdb:FILE#TABLE, sqlite:FILE#TABLE, postgresql://USER@HOST/DATABASE#TABLE; FILE.xlsx is the workbook of --answers",
     )
     parser.add_argument(
         "--answers",
@@ -152,6 +153,8 @@ def _check(options: argparse.Namespace) -> int:
 
         code = check_fleet_change(options)
         return MET if options.exit_zero else code
+    if is_workbook(options.output) and options.answers is None:
+        options.answers, options.output = options.output, None
 
     cache = pack_cache()
     full = options.full or options.deciding
