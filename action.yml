@@ -1,5 +1,5 @@
 name: supportable
-description: Checks the cluster deployments in a repository against their vendors' support policies, and reports problems in code scanning.
+description: Checks the servers and clusters that a repository describes against their vendors' support policies, and reports problems in code scanning.
 inputs:
   paths:
     description: One deployment per line, as a file or a folder of evidence, or a pattern such as clusters/**/deployment.yaml.

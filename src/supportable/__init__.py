@@ -1,4 +1,4 @@
-"""Says whether a clustered deployment is supported, by whom, what is wrong, and what to do.
+"""Says whether a server, a cluster or a whole inventory is supported, by whom, what is wrong, and what to do.
 
 >>> from supportable import Advisor
 >>> Advisor().ask("RHEL 9 HA cluster without fencing", as_of="2026-12-18").answer.headline

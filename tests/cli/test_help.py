@@ -2,10 +2,12 @@
 
 import re
 import subprocess
+import tomllib
 from pathlib import Path
 
 import pytest
 
+import supportable
 from prerequisites import program
 from supportable.cli.commands import command_table, subcommands_of, top_commands
 from supportable.cli.help_layout import ADVANCED_OPTIONS, SECTIONS
@@ -35,6 +37,23 @@ def test_help_names_the_article_with_a_command_that_shows_it(command):
     (suggested,) = re.findall(r"KB 810986[^`]*`supportable ([^`]+)`", words)
 
     assert "https://support.microsoft.com/kb/810986" in command(*suggested.split()).stdout
+
+
+def test_each_summary_names_servers_clusters_and_inventories(command):
+    summaries = [
+        command("--help").stdout.split("\n\n")[1].partition(".")[0],
+        tomllib.loads((PAGE.parents[1] / "pyproject.toml").read_text())["project"]["description"],
+        supportable.__doc__.splitlines()[0],
+        PAGE.read_text().splitlines()[2],
+    ]
+
+    assert [text for text in summaries if not all(word in text for word in ("server", "cluster", "inventor"))] == []
+
+
+def test_an_unknown_option_points_to_the_help_of_its_command(command):
+    done = command("case", "record", "mail", "note", "x", "--evidence", "log.txt")
+
+    assert done.returncode == 2 and "--evidence" in done.stderr and "`supportable case record --help`" in done.stderr
 
 
 def test_help_begins_with_the_work_on_one_cluster(command):

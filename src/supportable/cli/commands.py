@@ -108,8 +108,9 @@ def with_default_subcommand(argv: Sequence[str]) -> list[str]:
 
 
 ABOUT = (
-    "Checks a cluster against its vendors' support policies: is it supported, what is wrong, and how to fix it."
-    " One of them is Microsoft's KB 810986, on Exchange with third-party cluster software: `supportable explain KB810986` shows it."
+    "Checks a server, a cluster or a whole inventory against the vendors' support policies:"
+    " is it supported, what is wrong, and how to fix it."
+    " One policy is Microsoft's KB 810986, on Exchange with third-party cluster software: `supportable explain KB810986` shows it."
 )
 
 
@@ -139,7 +140,7 @@ def top_commands() -> dict[str, Command]:
     return {
         "ask": _lazy_command("ask", "answer a question in your own words"),
         "search": _lazy_command("search", "find the rules on a subject"),
-        "init": _lazy_command("init", "create a deployment file, which describes a cluster"),
+        "init": _lazy_command("init", "create a deployment file, which describes a server or cluster"),
         "check": _lazy_command("check", "check a deployment against its vendors' support policies"),
         "timeline": _lazy_command("timeline", "show how a deployment's support changes over time"),
         "plan": _lazy_command("plan", "find the cheapest changes that make a deployment supported"),

@@ -6,6 +6,7 @@ The manual page is generated from the table of commands, so it lists all of them
 import argparse
 
 from supportable.cli.command_table import CommandTable
+from supportable.cli.help_layout import read_examples
 from supportable.cli.question import packs_today
 from supportable.cli.terminal import MET, print_report, run_chosen_command, width
 from supportable.errors import UsageError
@@ -82,7 +83,8 @@ def _mentions_all(text: str, words: list[str]) -> bool:
 
 def manual_page(table: CommandTable) -> str:
     """Return the manual page in man(7) format. It leaves options to `supportable help COMMAND`."""
-    return fill_template("cli", "supportable.1", about=table.about, commands=table.every_command(), exit_codes=EXIT_CODES, escape=_escape)
+    contents = {"about": table.about, "commands": table.every_command(), "examples": read_examples(), "exit_codes": EXIT_CODES}
+    return fill_template("cli", "supportable.1", escape=_escape, **contents)
 
 
 def _escape(text: str) -> str:

@@ -1,15 +1,16 @@
-"""What `--help` shows first, in the order of the work, and what it lists under "Advanced"."""
+"""What `--help` shows first, in the order of the work, what it lists under "Advanced", and its examples."""
 
 from collections.abc import Mapping
+from pathlib import Path
 
 ADVANCED = "Advanced"
 
 SECTIONS: Mapping[str, Mapping[str, tuple[str, ...]]] = {
     "supportable": {
-        "Check one cluster": ("collect", "init", "check", "plan", "timeline"),
+        "Check one server or cluster": ("collect", "init", "check", "plan", "timeline"),
         "Ask, without files": ("ask", "search"),
         "When support makes a demand": ("case",),
-        "Many systems": ("fleet", "serve"),
+        "Inventories and teams": ("fleet", "serve"),
     },
     "supportable case": {
         "Answer a demand": ("advise",),
@@ -42,6 +43,15 @@ ADVANCED_OPTIONS: Mapping[str, tuple[str, ...]] = {
 def is_advanced_option(program: str, option: str) -> bool:
     """Return whether a command's help lists an option under "Advanced"."""
     return option in _ALWAYS_ADVANCED or option in ADVANCED_OPTIONS.get(program, ())
+
+
+def read_examples() -> dict[str, dict[str, str]]:
+    """Return the examples of each command that has some: command lines by their purpose."""
+    # Imported here for the same reason as in `overview`.
+    import yaml
+
+    examples: dict[str, dict[str, str]] = yaml.safe_load(Path(__file__).with_name("examples.yaml").read_text(encoding="utf-8"))
+    return examples
 
 
 def overview(program: str, about: str, descriptions: Mapping[str, str], width: int) -> str:

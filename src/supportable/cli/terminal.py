@@ -20,7 +20,7 @@ from io import TextIOWrapper
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple, NoReturn
 
-from supportable.cli.help_layout import ADVANCED, is_advanced_option, overview
+from supportable.cli.help_layout import ADVANCED, is_advanced_option, overview, read_examples
 from supportable.errors import UsageError, require_choice, suggest
 from supportable.files.settings import COLOR_MODES, Settings, read_settings
 
@@ -73,6 +73,11 @@ class Parser(argparse.ArgumentParser):
 
             expand_wildcards(self._actions, options)
         return options
+
+    def format_help(self) -> str:
+        """Return the help and then the examples, which argparse would wrap in mid-command."""
+        examples = [f"  # {purpose}\n  {line}\n" for purpose, line in read_examples().get(self.prog, {}).items()]
+        return super().format_help() + ("\nExamples:\n" + "\n".join(examples) if examples else "")
 
     def error(self, message: str) -> NoReturn:
         """Raise `UsageError`."""
