@@ -13,24 +13,28 @@ import yaml
 from supportable.authoring.dates.commands import unused_dates
 from supportable.errors import PackError
 from supportable.evidence.readers import READERS, open_reader
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 from supportable.formatting.words import counted
 from supportable.policy import packs as pack_store
 from supportable.policy.folders.installed_dates import dates_file
 from supportable.policy.folders.pack_files import pack_folders
 
-_EXTRAS = (
-    ("fleet", ("duckdb", "pyarrow", "numpy"), "`supportable fleet`"),
-    ("serve", ("starlette", "uvicorn", "python_multipart", "psutil", "httpx2"), "`supportable serve`"),
-    ("mcp", ("mcp", "mcp_types"), "`supportable mcp`"),
-    ("feed", ("tuf", "cryptography"), "`supportable policy publish`, and `policy update` from a signed feed"),
-    ("fetch", ("trafilatura", "protego"), "`supportable policy freshness --fetch`"),
-    ("spark", ("pyspark", "grpc"), "`supportable fleet check --engine spark` (`--remote` alone needs no Java)"),
-    ("server", ("psycopg",), "cases in PostgreSQL: `supportable case ... --store postgresql://...`"),
-    ("vectors", ("onnxruntime", "tokenizers", "numpy"), "search by meaning, with the model in SUPPORTABLE_VECTORS"),
-    ("plan", ("pysat",), "a solver that speeds up difficult cases of `supportable plan`"),
-)
-"""Each optional part of the package: its name for `pip`, the modules that it needs, and what it is for."""
+_FLEET = ("duckdb", "pyarrow", "numpy", "icalendar", "python_calamine", "openpyxl")
+_TEAM_EXTRAS = {
+    "fleet": (_FLEET, "`supportable fleet`, and calendars"),
+    "serve": ((*_FLEET, "starlette", "uvicorn", "python_multipart", "psutil", "prometheus_client", "httpx2"), "`supportable serve`"),
+    "mcp": (("mcp", "mcp_types"), "`supportable mcp`"),
+    "feed": (("tuf", "cryptography"), "`supportable policy publish`, and `policy update` from a signed feed"),
+    "server": (("psycopg", "psycopg_pool"), "PostgreSQL, as the database of the console, of cases or of an inventory"),
+    "outlook": (("olefile",), "Outlook's .msg files: `supportable case advise --mail`"),
+}
+_OTHER_EXTRAS = {
+    "fetch": (("trafilatura", "protego"), "`supportable policy freshness --fetch`"),
+    "spark": (("pyspark", "grpc"), "`supportable fleet check --engine spark` (`--remote` alone needs no Java)"),
+    "vectors": (("onnxruntime", "tokenizers", "numpy"), "search by meaning, with the model in SUPPORTABLE_VECTORS"),
+    "plan": (("pysat",), "a solver that speeds up difficult cases of `supportable plan`"),
+}
+"""Each optional part of the package, by its name for `pip`: the modules that it needs, and what it is for."""
 
 
 def doctor(cache: Path | None, updates: Sequence[Path] = ()) -> tuple[str, bool]:
@@ -82,10 +86,16 @@ def _check_packs(updates: Sequence[Path]) -> tuple[list[str], bool]:
 
 
 def _describe_extras() -> list[str]:
+    team_modules = [module for modules, _ in _TEAM_EXTRAS.values() for module in modules] + ["authlib"]
+    other_modules = [module for modules, _ in _OTHER_EXTRAS.values() for module in modules]
+    bundles = {
+        "team": (team_modules, f"a team server: {', '.join(_TEAM_EXTRAS)}, and sign-in with OpenID Connect"),
+        "all": (team_modules + other_modules, "all of the above"),
+    }
     lines = []
-    for extra, modules, use in _EXTRAS:
-        missing = [module for module in modules if find_spec(module) is None]
+    for extra, (modules, use) in {**_TEAM_EXTRAS, **_OTHER_EXTRAS, **bundles}.items():
+        missing = [module for module in dict.fromkeys(modules) if find_spec(module) is None]
         lines.append(f"  {extra}: {'not installed' if missing else 'installed'}; for {use}")
         if missing:
-            lines.append(f"    missing {', '.join(missing)}; run: {install_command(extra)}")
+            lines.append(f"    missing {', '.join(missing)}; {install_hint(extra)}")
     return lines

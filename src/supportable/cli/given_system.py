@@ -9,11 +9,12 @@ import argparse
 import os
 import re
 from collections.abc import Sequence
+from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from supportable.errors import UsageError
-from supportable.files.installation import shell_word
+from supportable.files.installation import install_hint, shell_word
 from supportable.policy.question import PolicyQuery
 
 if TYPE_CHECKING:
@@ -57,7 +58,14 @@ def _refuse_several_systems(reading: Reading, paths: Sequence[str]) -> None:
         file = find_file(reading.inventories[0], paths)
         argument = shell_word(_as_argument(file))
         hint = f"for the steps, run `supportable fleet plan {argument}`; for the dates, `supportable fleet forecast {argument}`"
-        raise UsageError(f"`{file}` is an inventory of many systems", hint=hint)
+        raise UsageError(f"`{file}` is {describe_inventory_needs()}", hint=hint)
+
+
+def describe_inventory_needs() -> str:
+    """Say what an inventory is, and what to install before `supportable fleet` can read it."""
+    if all(map(find_spec, ("duckdb", "pyarrow", "numpy"))):
+        return "an inventory of many systems"
+    return f"an inventory of many systems, which needs the extra `fleet`: {install_hint('fleet')}"
 
 
 def find_file(name: str, paths: Sequence[str]) -> str:

@@ -8,7 +8,7 @@ from importlib.util import find_spec
 from supportable.cli.question import pack_argument
 from supportable.cli.terminal import MET, print_note
 from supportable.errors import SupportableError
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 
 
 def arguments(parser: argparse.ArgumentParser) -> None:
@@ -20,7 +20,7 @@ def run(options: argparse.Namespace) -> int:
     """Serve until the client closes standard input."""
     # Version 1 of the SDK has no `mcp_types`.
     if find_spec("mcp") is None or find_spec("mcp_types") is None:
-        raise SupportableError(f"this command needs the MCP SDK: run `{install_command('mcp')}`")
+        raise SupportableError(f"this command needs the MCP SDK: {install_hint('mcp')}")
     from supportable.advisor import Advisor
     from supportable.mcp.server import Server
 

@@ -17,7 +17,7 @@ from supportable.answer.gate import GateResult, answer_meets
 from supportable.answer.judgement import Judgement
 from supportable.checking.check import check_reading
 from supportable.checking.several_systems import judge_systems
-from supportable.cli.given_system import find_file
+from supportable.cli.given_system import describe_inventory_needs, find_file
 from supportable.cli.repository import evidence_paths, repository_path
 from supportable.cli.terminal import colour, print_note, set_progress, width
 from supportable.errors import SupportableError
@@ -64,7 +64,7 @@ def join_paths(paths: Sequence[str]) -> SystemInput:
 def describe_inventory(name: str, paths: Sequence[str]) -> str:
     """Say how to check an inventory (a table of many systems) that was found among the paths."""
     file = find_file(name, paths)
-    return f"{printable(file)} is an inventory of many systems. To check it: {fleet_command(file)}"
+    return f"{printable(file)} is {describe_inventory_needs()}. To check it: {fleet_command(file)}"
 
 
 class SystemList:

@@ -4,35 +4,62 @@ import os
 import re
 import shlex
 import sys
+from importlib.util import find_spec
 from pathlib import Path
+
+from supportable.errors import SupportableError
 
 _ROOT = Path(__file__).parents[3]
 
 
 def launch_command() -> list[str]:
     """Return the words that start this copy of the command again, from any folder."""
-    archive = _single_file()
-    return [sys.executable, archive] if archive else [sys.executable, "-m", "supportable"]
+    loader = getattr(sys.modules.get("__main__"), "__loader__", None)
+    single_file = getattr(loader, "archive", None)
+    return [sys.executable, str(Path(single_file).absolute())] if single_file else [sys.executable, "-m", "supportable"]
+
+
+def require_extra(extra: str, *modules: str, by: str) -> None:
+    """Raise `SupportableError` if a module of an extra is missing. `by` is what needs it, such as "the console"."""
+    for module in modules:
+        if find_spec(module) is None:
+            raise SupportableError(f"{by} needs the package `{module}`", hint=install_hint(extra))
+
+
+def install_hint(extra: str) -> str:
+    """Say how to install an extra (a group of optional dependencies): by a command, unless none can work for this Python."""
+    if extra in ("vectors", "all") and sys.version_info >= (3, 15):
+        return "install supportable with Python 3.14, because onnxruntime has no build for later versions"
+    if not _can_add_libraries():
+        create = f"{shell_word(sys.executable)} -m venv FOLDER"
+        return f"pip cannot add libraries to this Python; create an environment with `{create}`, and run supportable in it"
+    return f"run `{install_command(extra)}`"
 
 
 def install_command(extra: str) -> str:
-    """Return the shell command that installs the libraries of an extra (a group of optional dependencies) for this copy.
+    """Return the shell command that installs the libraries of an extra for this copy.
 
-    Pip does not know the single file, so it would fetch a package named `supportable` from the index: list the libraries instead.
-    An environment that uv made has no pip.
+    It never names `supportable[EXTRA]`: this project is in no index, so pip could fetch somebody else's package.
     """
-    from importlib.util import find_spec
-
-    venv_settings = Path(sys.prefix, "pyvenv.cfg")
-    needs_uv = find_spec("pip") is None and venv_settings.is_file() and b"\nuv = " in venv_settings.read_bytes()
-    installer = ["uv", "pip", "install", "--python", sys.executable] if needs_uv else [sys.executable, "-m", "pip", "install"]
-    if _single_file() or needs_uv:
-        targets = sorted(_requirements(extra))
-    elif (_ROOT / "src" / "supportable").is_dir() and (_ROOT / "pyproject.toml").is_file():
-        targets = ["--editable", f"{_ROOT}[{extra}]"]
-    else:
-        targets = [f"supportable[{extra}]"]
+    installer = ["uv", "pip", "install", "--python", sys.executable] if _needs_uv() else [sys.executable, "-m", "pip", "install"]
+    is_checkout = (_ROOT / "src" / "supportable").is_dir() and (_ROOT / "pyproject.toml").is_file()
+    targets = ["--editable", f"{_ROOT}[{extra}]"] if is_checkout and not _needs_uv() else sorted(_requirements(extra))
     return " ".join(map(shell_word, [*installer, *targets]))
+
+
+def _needs_uv() -> bool:
+    """Whether uv made this environment, which then has no pip."""
+    venv_settings = Path(sys.prefix, "pyvenv.cfg")
+    return find_spec("pip") is None and venv_settings.is_file() and b"\nuv = " in venv_settings.read_bytes()
+
+
+def _can_add_libraries() -> bool:
+    import sysconfig
+
+    if find_spec("pip") is None:
+        return _needs_uv()
+    # A distribution marks its own Python, which pip then refuses to change (PEP 668).
+    return sys.prefix != sys.base_prefix or not Path(sysconfig.get_path("stdlib"), "EXTERNALLY-MANAGED").is_file()
 
 
 def shell_word(word: str) -> str:
@@ -67,13 +94,6 @@ def _encode(character: str) -> bytes:
         return os.fsencode(character)
     except UnicodeEncodeError:
         return b"?"  # JSON may have half of a surrogate pair, which no argument can hold.
-
-
-def _single_file() -> str:
-    """Return the path of `supportable.pyz` if the program runs from it, or else ""."""
-    loader = getattr(sys.modules.get("__main__"), "__loader__", None)
-    archive = getattr(loader, "archive", "")
-    return str(Path(archive).absolute()) if archive else ""
 
 
 def _requirements(extra: str) -> set[str]:

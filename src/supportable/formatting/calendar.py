@@ -12,7 +12,7 @@ from hashlib import sha256
 from typing import TYPE_CHECKING, NamedTuple
 
 from supportable.errors import SupportableError
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 
 if TYPE_CHECKING:
     from icalendar.cal import Component
@@ -51,7 +51,7 @@ def write_calendar(calendar: Calendar, events: Sequence[CalendarEntry], *, if_em
     try:
         import icalendar
     except ImportError:
-        raise SupportableError("a calendar needs `icalendar`", hint=f"run `{install_command('fleet')}`") from None
+        raise SupportableError("a calendar needs `icalendar`", hint=install_hint("fleet")) from None
     root = icalendar.Calendar()
     root.add("prodid", f"-//supportable//{calendar.product}//EN")
     root.add("version", "2.0")

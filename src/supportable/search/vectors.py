@@ -7,14 +7,14 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from supportable.errors import SupportableError, UsageError
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 
 try:
     import numpy as np
     import onnxruntime
     from tokenizers import Tokenizer
 except ImportError as error:
-    raise UsageError(f"SUPPORTABLE_VECTORS needs the package `{error.name}`", hint=f"run `{install_command('vectors')}`") from None
+    raise UsageError(f"SUPPORTABLE_VECTORS needs the package `{error.name}`", hint=install_hint("vectors")) from None
 
 TOKENS_MAX = 256
 TEXTS_MAX = 8

@@ -3,6 +3,7 @@
 import json
 import os
 import socket
+import sys
 import threading
 from datetime import datetime
 from hashlib import sha256
@@ -237,7 +238,7 @@ def test_mistakes_are_reported_before_anything_is_fetched(new, tmp_path, monkeyp
     assert "did you mean `policy`" in new.run("--fetch", "--document", "polcy").stderr
     assert "create the folder" in new.run("--fetch", "-o", tmp_path / "no" / "review.html").stderr
     assert "ID.html" in new.run("--fetch", "--saved", tmp_path).stderr
-    monkeypatch.setattr("supportable.authoring.sources.page_text.find_spec", lambda _: None)
+    monkeypatch.setitem(sys.modules, "trafilatura", None)
     assert "needs the package `trafilatura`" in new.run("--fetch").stderr
     for damaged in ("<<<<<<< HEAD", "[]", '{"schema": "supportable/sources-lock/1", "documents": {"policy": {"accepted": 1}}}'):
         (new.pack / "sources.lock").write_text(damaged)

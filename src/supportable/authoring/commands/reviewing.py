@@ -18,11 +18,11 @@ from supportable.authoring.sources.citations import citations_of
 from supportable.authoring.sources.downloads import SIZE_MAX, Download, Downloader
 from supportable.authoring.sources.locks import LOCK_FILE, LockEntry, lock_text, parse_lock
 from supportable.authoring.sources.pack_heads import with_current_dates, with_next_revision
-from supportable.authoring.sources.page_text import require_library
 from supportable.authoring.sources.review import Review, ReviewState
 from supportable.authoring.sources.watching import WatchedDocument
 from supportable.errors import UsageError, reason_of, suggest
 from supportable.files.decoding import decode
+from supportable.files.installation import require_extra
 from supportable.files.save import save_text
 from supportable.formatting.words import counted
 from supportable.policy.engine.documents import Document
@@ -92,9 +92,9 @@ class Reviewer:
 
     def compare(self, *, fetch: bool, saved: Path | None, progress: Callable[[str], None], warn: Callable[[str], None]) -> Review:
         """Compare the documents that have a file in `saved`, and with `fetch` all others too. Nothing is written before `save`."""
-        require_library("trafilatura")
+        require_extra("fetch", "trafilatura", by="reading web pages")
         if fetch:
-            require_library("protego")
+            require_extra("fetch", "protego", by="downloading web pages")
         pages = self._saved_pages(saved, warn) if saved else {}
         downloader = Downloader() if fetch else None
         documents = self._documents

@@ -7,10 +7,9 @@ A feed has one key, which users identify by its fingerprint. The metadata seen u
 feed is refused wherever it comes from. Only the modules below this one need the extra `feed`.
 """
 
-from importlib.util import find_spec
 from pathlib import Path
 
-from supportable.errors import SupportableError
+from supportable.files.installation import require_extra
 
 ARCHIVE = "packs.zip"
 FIRST_ROOT = "metadata/1.root.json"
@@ -29,6 +28,4 @@ def is_feed(source: str) -> bool:
 
 def require_libraries() -> None:
     """Raise `SupportableError` where the extra is not installed."""
-    missing = [name for name in ("tuf", "cryptography") if find_spec(name) is None]
-    if missing:
-        raise SupportableError(f"signed feeds need the package `{missing[0]}`", hint="install supportable with the extra `feed`")
+    require_extra("feed", "tuf", "cryptography", by="a signed feed")

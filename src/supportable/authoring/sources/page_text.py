@@ -8,16 +8,13 @@ also says whether the page looks like a barrier in front of the document: a logi
 import re
 import warnings
 from collections.abc import Iterator, Sequence
-from importlib.util import find_spec
 from typing import Any, NamedTuple
 
 from supportable.authoring.sources.baselines import Quotation
 from supportable.authoring.sources.changes import missing_from
 from supportable.authoring.sources.downloads import Download, UnavailableError
 from supportable.authoring.sources.paragraphs import Paragraph, paragraphs, words_of
-from supportable.errors import SupportableError
 from supportable.files.decoding import decode_as_labelled
-from supportable.files.installation import install_command
 
 _HTML = re.compile(r"^\s*(?:<[?!][^>]*>\s*)*<(?:!doctype html|html|head|body)\b", re.I)
 _PROHIBITION = re.compile(r"\b(?:(?:un|de)supported|(?:not|t|no longer|never|only) (?:be )?support(?:s|ed)?|must not|prohibited)\b")
@@ -38,12 +35,6 @@ class PageText(NamedTuple):
 
     paragraphs: list[Paragraph]
     has_barrier: bool
-
-
-def require_library(name: str) -> None:
-    """Raise `SupportableError` where the extra is not installed."""
-    if find_spec(name) is None:
-        raise SupportableError(f"reading web pages needs the package `{name}`", hint=f"run: {install_command('fetch')}")
 
 
 def read_text(replies: Sequence[Download], quotations: Sequence[Quotation]) -> PageText:

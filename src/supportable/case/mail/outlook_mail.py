@@ -12,7 +12,7 @@ from typing import Any
 from supportable.case.mail.mail_text import HEADER_MAX, SAVE_AS_TEXT, TEXT_MAX, Mail, text_of_html
 from supportable.errors import UsageError
 from supportable.files.decoding import decode
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 
 _SUBJECT, _SENDER_NAME, _SENDER_ADDRESS, _SENDER_SMTP_ADDRESS, _BODY, _HTML = 0x0037, 0x0C1A, 0x0C1F, 0x5D01, 0x1000, 0x1013
 _SUBMIT_TIME = 0x0039_0040
@@ -26,7 +26,7 @@ def read_outlook_mail(data: bytes, name: str) -> Mail:
     try:
         import olefile
     except ImportError:
-        hint = f"run `{install_command('outlook')}`, or {SAVE_AS_TEXT}"
+        hint = f"{install_hint('outlook')}, or {SAVE_AS_TEXT}"
         raise UsageError(f"`{name}` is an Outlook message, and `olefile` is not installed", hint=hint) from None
     try:
         _check_header(data)

@@ -13,7 +13,7 @@ from typing import TYPE_CHECKING, Any
 
 from supportable.case.stores.store import BUSY_S, NOTHING_SAVED, CaseStore, Transaction, damage_error
 from supportable.errors import CaseConflict, StoreError
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 from supportable.files.postgresql import URL_FORM, configure_session, connect, describe_server, parameters_of_url, safe_reason
 
 if TYPE_CHECKING:
@@ -139,7 +139,7 @@ class PostgresqlStore(CaseStore):
         try:
             import psycopg
         except ImportError:
-            raise StoreError("a store in PostgreSQL needs the package `psycopg`", hint=f"run `{install_command('server')}`") from None
+            raise StoreError("a store in PostgreSQL needs the package `psycopg`", hint=install_hint("server")) from None
         self._psycopg = psycopg
         self._parameters = parameters_of_url(url, "the store")
         self._where = describe_server(self._parameters)

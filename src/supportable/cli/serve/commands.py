@@ -9,7 +9,6 @@ import os
 import sys
 import webbrowser
 from collections.abc import Mapping
-from importlib.util import find_spec
 from pathlib import Path
 from threading import Thread
 
@@ -25,8 +24,8 @@ from supportable.cli.serve.data import (
 )
 from supportable.cli.serve.notify import NOTIFY_TEST
 from supportable.cli.terminal import MET, Command, parse_date, print_note, print_report
-from supportable.errors import SupportableError, UsageError, require_choice
-from supportable.files.installation import install_command, launch_command
+from supportable.errors import UsageError, require_choice
+from supportable.files.installation import launch_command, require_extra
 from supportable.files.save import check_output_paths, save_files
 from supportable.formatting.words import counted
 from supportable.policy.question import PolicyQuery
@@ -97,12 +96,6 @@ def _current_user(options: argparse.Namespace, default: str | None = None) -> Re
         return Requester("the operator")  # A container's user id may have no name.
 
 
-def _require_libraries(names: tuple[str, ...] = _LIBRARIES, extra: str = "serve") -> None:
-    missing = [name for name in names if find_spec(name) is None]
-    if missing:
-        raise SupportableError(f"the console needs the package `{missing[0]}`", hint=f"install it: {install_command(extra)}")
-
-
 def _checked_port(options: argparse.Namespace) -> int:
     if not 0 <= options.port <= 65535:
         raise UsageError(f"{options.port} is not a port", hint="specify a number from 0 to 65535")
@@ -117,13 +110,13 @@ def _settings(options: argparse.Namespace) -> Settings:
         hint = f"for a team, see docs/guide/team.md; for yourself, use `{tunnel}` or `--in-container`"
         raise UsageError(f"without `--url https://...` the console listens on this machine only, not on `{options.host}`", hint=hint)
     if isinstance(settings.sign_in, OpenId):
-        _require_libraries(("authlib",), "team")
+        require_extra("team", "authlib", by="the console")
     return settings
 
 
 def _start(options: argparse.Namespace) -> int:
     settings = _settings(options)
-    _require_libraries()
+    require_extra("serve", *_LIBRARIES, by="the console")
     from supportable.serve.running.server import run_server
 
     folder, cache = read_data_folder(options), pack_cache()
@@ -222,7 +215,7 @@ def _site_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _site(options: argparse.Namespace) -> int:
-    _require_libraries()
+    require_extra("serve", *_LIBRARIES, by="the console")
     from supportable.policy.load import load_all_packs
     from supportable.serve.policies import policies_of
     from supportable.serve.views.policies import site_files

@@ -1,12 +1,11 @@
 """`supportable serve notify-test`: send a test message to every recipient in the configuration."""
 
 import argparse
-from importlib.util import find_spec
 from pathlib import Path
 
 from supportable.cli.terminal import FAILED, MET, Command, print_report
-from supportable.errors import Place, SupportableError, UsageError
-from supportable.files.installation import install_command
+from supportable.errors import Place, UsageError
+from supportable.files.installation import require_extra
 
 
 def _arguments(parser: argparse.ArgumentParser) -> None:
@@ -14,8 +13,7 @@ def _arguments(parser: argparse.ArgumentParser) -> None:
 
 
 def _run(options: argparse.Namespace) -> int:
-    if find_spec("httpx2") is None:
-        raise SupportableError("notifications need the package `httpx2`", hint=f"install it: {install_command('serve')}")
+    require_extra("serve", "httpx2", by="sending notifications")
     from supportable.serve.config import read_config
     from supportable.serve.notify.attempts import LoginRefused, Undelivered
     from supportable.serve.notify.content import payload_for_test

@@ -5,9 +5,9 @@ batch, or with `answers.py`, which gives each row the answer of `check`.
 """
 
 from supportable.errors import UsageError
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 
 
 def not_installed(what: str, extra: str) -> UsageError:
     """Return the error for an engine whose libraries are not installed."""
-    return UsageError(f"{what} is not installed", hint=f"run `{install_command(extra)}`")
+    return UsageError(f"{what} is not installed", hint=install_hint(extra))

@@ -14,7 +14,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import contextmanager, suppress
 
 from supportable.errors import EngineError, Place, UsageError, reason_of
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 from supportable.fleet.engines import not_installed
 
 try:
@@ -141,7 +141,7 @@ def explain_errors(place: str) -> Iterator[None]:
     except ImportError as error:
         # This includes `PySparkImportError`.
         message = f"Spark Connect needs a library: {summarise_spark_error(str(error))}"
-        raise EngineError(message, hint=f"run `{install_command('spark')}`") from None
+        raise EngineError(message, hint=install_hint("spark")) from None
     except (PySparkException, Py4JError, ConnectionError) as error:
         if _has_lost_java(error):
             raise EngineError("Spark's Java process stopped, probably for lack of memory", Place(place), _MORE_MEMORY) from None

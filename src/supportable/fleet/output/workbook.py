@@ -21,7 +21,7 @@ from zipfile import ZIP_DEFLATED, ZipFile, ZipInfo
 
 from supportable.answer.groups import Group
 from supportable.errors import OutputError, Place
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 from supportable.files.save import write_atomically
 from supportable.fleet import statement
 from supportable.fleet.output.files import NOTHING_WRITTEN, explain_errors, real_target
@@ -66,7 +66,7 @@ def open_workbook(path: Path, as_of: str) -> Iterator[Sheets]:
     """Yield the sheets to fill. The file appears if the block succeeds."""
     place = Place(str(path))
     if find_spec("openpyxl") is None:
-        raise OutputError("workbooks need the package `openpyxl`", place, f"run `{install_command('fleet')}`")
+        raise OutputError("workbooks need the package `openpyxl`", place, install_hint("fleet"))
     sheets = Sheets()
     with ExitStack() as stack:
         with explain_errors(place):

@@ -18,7 +18,7 @@ from sqlite3 import Row
 from typing import TYPE_CHECKING, Literal, NamedTuple
 
 from supportable.errors import StoreError
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 from supportable.formatting.words import id_from_name
 from supportable.serve.storage.schema import SCHEMA_STEPS
 from supportable.serve.storage.sqlite import SqliteSession, open_sqlite
@@ -157,8 +157,7 @@ def open_url(url: str) -> AbstractContextManager[PostgresqlSession]:
     if url not in POOLS:
         missing = [name for name in ("psycopg", "psycopg_pool") if find_spec(name) is None]
         if missing:
-            hint = f"run `{install_command('server')}`"
-            raise StoreError(f"a database in PostgreSQL needs the package `{missing[0]}`", None, hint)
+            raise StoreError(f"a database in PostgreSQL needs the package `{missing[0]}`", hint=install_hint("server"))
     from supportable.serve.storage.postgresql import open_postgresql
 
     return open_postgresql(url, BUSY_S, POOLS.get(url))

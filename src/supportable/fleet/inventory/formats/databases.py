@@ -10,7 +10,7 @@ from typing import Any
 from urllib.parse import quote
 
 from supportable.errors import InventoryError, Place, SupportableError, UsageError
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 from supportable.files.yaml_checks import typo_hint
 from supportable.fleet.inventory.formats.source import RowSource, make_text_batch
 from supportable.fleet.inventory.formats.workspace import BATCH_ROWS, Workspace, explain_errors, identifier, summarise_error
@@ -171,7 +171,7 @@ def connect_postgresql(url: str, table: str, what: str, error_type: type[Support
     try:
         import psycopg
     except ImportError:
-        raise error_type(f"{what} in PostgreSQL needs the package `psycopg`", hint=f"run `{install_command('server')}`") from None
+        raise error_type(f"{what} in PostgreSQL needs the package `psycopg`", hint=install_hint("server")) from None
     from supportable.files.postgresql import describe_server, parameters_of_url, safe_reason
 
     parameters = parameters_of_url(url, what)

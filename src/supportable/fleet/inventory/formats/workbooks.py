@@ -14,7 +14,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from supportable.errors import InventoryError, Place
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 from supportable.files.text_lines import LINE_BREAK
 from supportable.files.yaml_checks import typo_hint
 from supportable.fleet.inventory.formats.sheet_gaps import EMPTY_ROWS_AT_MOST, close_gaps
@@ -130,7 +130,7 @@ def _open_workbook(path: Path) -> Iterator[Any]:
     try:
         import python_calamine as calamine
     except ImportError:
-        hint = f"run `{install_command('fleet')}`, or save the sheet as CSV"
+        hint = f"{install_hint('fleet')}, or save the sheet as CSV"
         raise InventoryError("a workbook needs the package `python-calamine`", Place(str(path)), hint) from None
     try:
         with path.open("rb") as file:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from supportable.errors import InventoryError, Place, reason_of
-from supportable.files.installation import install_command
+from supportable.files.installation import install_hint
 from supportable.files.parse_errors import describe_parse_error
 from supportable.fleet.inventory.formats.interrupts import interruptible
 from supportable.fleet.inventory.lazy_libraries import duckdb, pyarrow
@@ -67,8 +67,7 @@ def require_libraries() -> None:
         import numpy  # noqa: F401
         import pyarrow  # noqa: F401
     except ImportError as error:
-        hint = f"run `{install_command('fleet')}`"
-        raise InventoryError(f"inventories need the package `{error.name}`", hint=hint) from None
+        raise InventoryError(f"inventories need the package `{error.name}`", hint=install_hint("fleet")) from None
 
 
 @contextmanager
