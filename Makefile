@@ -1,5 +1,5 @@
 # `make demo`, `make quick` and `make test` need only Python 3.14 or later. Each target sets up its libraries in .venv.
-# The system tests need the one in .python-version, because onnxruntime has no build for 3.15 yet.
+# The system tests need the one in .python-version: docs/reference/command.md#install says why.
 PYTHON ?= $(shell command -v "python$$(cat .python-version)" || echo python3)
 VENV := .venv
 BIN := $(VENV)/bin
@@ -26,7 +26,7 @@ demo: $(VENV)/.core
 	@echo; echo 'Check your own: $(BIN)/supportable ask (interactive), or $(BIN)/supportable ask "2 nodes, RHEL 9, Pacemaker, on VMware"'
 
 quick: style prebuilt
-	@$(BIN)/python -m pytest -n 2 -m "quick and not system"
+	@$(BIN)/python .ci/quick.py -n 2
 
 test: style prebuilt
 	@# mypy and import-linter run beside the tests, and report last.
