@@ -196,3 +196,8 @@ def test_an_application_keeps_its_build_and_purchase_beside_that_of_another_file
     for first, *further in (inputs[1:], inputs, inputs[::-1]):
         question = judging.FleetQuestion(*first, as_of=DAY, known=DAY, searches=0, alone=False, further=tuple(further))
         assert groups(judging.check_fleet(question, None, lambda _: None, None)) == {"db1": group}
+
+
+def test_the_rows_of_a_machines_programs_are_no_duplicates(tmp_path):
+    assert check(tmp_path, SERVERS, SCAN).report.duplicates == 0
+    assert check(tmp_path, SERVERS + ",JUMP1,IT,Windows Server 2025,\n", SCAN).report.duplicates == 1

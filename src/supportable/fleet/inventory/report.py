@@ -76,7 +76,7 @@ class Joining(NamedTuple):
     conflicts: Mapping[str, list[str]]
 
     def describe(self) -> Iterator[str]:
-        lists = {f"Only in {file}": hosts for file, hosts in self.only_in.items()} | {"Not joined": self.ambiguous}
+        lists = {f"Hosts only in {file}": hosts for file, hosts in self.only_in.items()} | {"Not joined": self.ambiguous}
         lists["Conflicts, of which the worse counts"] = [f"{key} on the {texts[0]}" for key, texts in self.conflicts.items()]
         yield f"Joined {many(self.systems)} by name."
         yield from (

@@ -161,7 +161,8 @@ class NodeRows:
         _, first_rows, row_counts = numpy.unique(machines, return_index=True, return_counts=True)
         if (row_counts == 1).all():
             return row_cells, runs
-        for repeated in numpy.flatnonzero(row_counts > 1):
+        has_row_for_each_program = any(column.is_installed for column in self.fleet.mapping.columns)
+        for repeated in () if has_row_for_each_program else numpy.flatnonzero(row_counts > 1):
             row = int(first_rows[repeated])
             tally.count_duplicate(run_keys[int(runs[row])].as_py(), int(row_counts[repeated]), names.texts[row].as_py())
         mark_disputed_releases(self.fleet, row_cells, machines, run_keys.take(runs))
