@@ -137,20 +137,16 @@ class Planning(SharedWork):
         # Imported lazily for fast startup: most systems have one application.
         from supportable.plan.stages.programs import plan_with_programs
 
-        plan_main = self._plan_main_cached if among_many else self._plan_main
-        return plan_with_programs(self, plan_main, deployment, among_many=among_many, before=before)
+        return plan_with_programs(self, self._plan_main, deployment, among_many=among_many, before=before)
 
-    def _plan_main_cached(self, request: Request, main: Deployment, *, among_many: bool) -> Planned:
+    def _plan_main(self, request: Request, main: Deployment, *, among_many: bool) -> Planned:
         """Return one plan for all systems of a fleet that differ only in their further programs."""
         key = (repr(request), identify_facts(main), main.programs, among_many)
         if key not in self.main_plans:
             if len(self.main_plans) >= _MAIN_PLANS_MAX:
                 self.main_plans.clear()
-            self.main_plans[key] = self._plan_main(request, main, among_many=among_many)
+            self.main_plans[key] = self.with_request(request)._plan_one_application(main, before=None, among_many=among_many)
         return self.main_plans[key]
-
-    def _plan_main(self, request: Request, main: Deployment, *, among_many: bool) -> Planned:
-        return self.with_request(request)._plan_one_application(main, before=None, among_many=among_many)
 
     def _plan_one_application(self, deployment: Deployment, before: Answer | None, *, among_many: bool) -> Planned:
         """Make the usual plan. If it needs new machines in spite of `--in-place`, make another, and say what that cannot reach."""

@@ -29,3 +29,14 @@ def with_chosen_values(deployment: Deployment, chosen: Mapping[FactRef, Value | 
     for owner, facts in facts_by_owner.items():
         deployment = deployment.with_facts(facts, on=[str(owner)])
     return recompute_quotients(deployment.with_facts(own_facts), own_facts)
+
+
+def apply_changes(values: Mapping[str, Value | Absence], changes: Mapping[str, FactValue]) -> Mapping[str, Value | Absence]:
+    """Return the values with these changes. A field that becomes unknown is left out."""
+    merged = dict(values)
+    for field, value in changes.items():
+        if value is None:
+            merged.pop(field, None)
+        else:
+            merged[field] = value
+    return merged

@@ -15,7 +15,7 @@ from typing import NamedTuple
 from supportable.facts.deployment import Deployment, item_of
 from supportable.facts.fact import ABSENT, Absence, Value, fact_for
 from supportable.facts.fields import FIELDS, LISTINGS
-from supportable.plan.model.chosen_values import FactValue, with_chosen_values
+from supportable.plan.model.chosen_values import FactValue, apply_changes, with_chosen_values
 from supportable.plan.search.requirements import RequirementSet
 from supportable.plan.search.search import Choice
 from supportable.plan.search.search_space import SearchSpace
@@ -366,13 +366,5 @@ class RolloutTasks:
 
 def _apply_effects(values: Mapping[str, Value | Absence], effects: Iterable[Effects], owner: str | None) -> Mapping[str, Value | Absence]:
     """Return the values of an item, or of the deployment if `owner` is `None`, after the effects on it."""
-    merged = dict(values)
-    for effect in effects:
-        for (field, item), value in effect.items():
-            if item != owner or field in LISTINGS:
-                continue
-            if value is None:
-                merged.pop(field, None)
-            else:
-                merged[field] = value
-    return merged
+    changes = {field: value for effect in effects for (field, item), value in effect.items() if item == owner and field not in LISTINGS}
+    return apply_changes(values, changes)

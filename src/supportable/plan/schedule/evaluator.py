@@ -67,9 +67,8 @@ class ResultEvaluator:
         as_of: str,
         published: str,
         waivers: tuple[WaiverStatus, ...],
-        *,
-        shared: SharedAnswers | None = None,
-        available: Sequence[Compiled] = (),
+        shared: SharedAnswers,
+        available: Sequence[Compiled],
     ) -> None:
         self.deployment, self.packs, self.as_of, self.published, self.waivers = deployment, packs, as_of, published, waivers
         self.known = fill_missing_nodes(deployment).deployment
@@ -78,9 +77,9 @@ class ResultEvaluator:
         """The documents that the user restricted the plan to, if any."""
         self.expiry_finder: ExpiryFinder | None = None
         """Finds the dates on which the rules themselves change. Only the evaluator for the plan's own date is given one."""
-        self._available_packs = available or packs
+        self._available_packs = available
         """All selected packs. Those of vendors that are not involved give an answer its warnings."""
-        self._cache = shared or SharedAnswers()
+        self._cache = shared
         self._cache.make_room()
         self._issuers = frozenset(compiled.pack.issuer for compiled in packs)
         self.is_brief = self._cache.brief and not waivers

@@ -12,7 +12,7 @@ from typing import NamedTuple, Protocol
 
 from supportable.facts.fact import Absence, Value
 from supportable.facts.fields import FIELDS
-from supportable.plan.model.chosen_values import FactValue
+from supportable.plan.model.chosen_values import FactValue, apply_changes
 from supportable.plan.search.goals import GoalBuilder, fact_refs_in
 from supportable.plan.search.lower_bounds import DONE, INFINITE_COST, Bounds, LowerBound, PartialPlan
 from supportable.plan.search.search_space import NO_POLICY_APPLIES, SearchSpace
@@ -231,15 +231,13 @@ class Planner:
         changes_by_owner: dict[str | None, dict[str, FactValue]] = {}
         for (field, owner), value in changes.items():
             changes_by_owner.setdefault(owner, {})[field] = value
-        values = _apply_changes(self._values, changes_by_owner.pop(None, {}))
+        values = apply_changes(self._values, changes_by_owner.pop(None, {}))
         listings: dict[str, tuple[tuple[Mapping[str, Value | Absence], ...], bool]] = dict(self._unchanged_listings)
         changed_listings = {FIELDS[field].listing for (field, owner) in changes if owner is not None}
         for name, (items, complete) in self._items.items():
             is_checked = (name, None) in changes
             if name in changed_listings or is_checked:
-                new_items = tuple(
-                    _apply_changes(old, changes_by_owner[owner]) if owner in changes_by_owner else old for owner, old in items
-                )
+                new_items = tuple(apply_changes(old, changes_by_owner[owner]) if owner in changes_by_owner else old for owner, old in items)
                 listings[name] = (new_items, complete or is_checked)
         return values, listings
 
@@ -382,14 +380,3 @@ def select_requirements(numbers: list[int], only: Collection[int] | None) -> lis
     if only is None:
         return numbers
     return [number for number in numbers if number in only or number == NO_POLICY_APPLIES]
-
-
-def _apply_changes(values: Mapping[str, Value | Absence], changes: Mapping[str, FactValue]) -> Mapping[str, Value | Absence]:
-    """Return the values with these changes. A field that becomes unknown is left out."""
-    merged = dict(values)
-    for field, value in changes.items():
-        if value is None:
-            merged.pop(field, None)
-        else:
-            merged[field] = value
-    return merged

@@ -4,7 +4,8 @@ A `FactRef` names a fact by its field and the item that owns it. `("nodes.os.rel
 field of the whole deployment has the owner `None`. A listing counts as a fact too: `("nodes", None)` says whether all nodes are listed.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
+from dataclasses import dataclass
 from types import MappingProxyType
 from typing import NamedTuple
 
@@ -38,6 +39,7 @@ class SearchExceptions(NamedTuple):
     """The values that the fixes of the failed rules offer. A plan changes these fields to no others."""
 
 
+@dataclass(eq=False, repr=False)
 class SearchFacts:
     """The facts of one deployment, within the user's limits.
 
@@ -45,29 +47,21 @@ class SearchFacts:
     An unknown fact costs only a check, and may turn out to have any value. With `certain`, it also costs the change.
     """
 
-    def __init__(
-        self,
-        requirement_set: RequirementSet,
-        deployment: Deployment,
-        model: CostModel,
-        keep: Iterable[str],
-        allow: Mapping[str, tuple[Value | Absence, ...]] | None,
-        certain: bool,
-        exceptions: SearchExceptions,
-    ) -> None:
-        self.requirement_set = requirement_set
-        self.deployment = deployment
-        self.model = model
-        self.keep = frozenset(keep)
-        self.allow = dict(allow or {})
-        self.certain = certain
-        self.exceptions = exceptions
+    requirement_set: RequirementSet
+    deployment: Deployment
+    model: CostModel
+    keep: Collection[str] = ()
+    allow: Mapping[str, tuple[Value | Absence, ...]] = MappingProxyType({})
+    certain: bool = False
+    exceptions: SearchExceptions = SearchExceptions()  # noqa: RUF009 - never changed
+
+    def __post_init__(self) -> None:
         self.excluded: Mapping[FactRef, frozenset[Value | Absence]] = {}
         """The values that a fact must not get. `SearchSpace` sets this on a new copy, before any option is cached."""
-        self.listings = {name: deployment.listing(name) for name in LISTINGS}
-        self.node_releases = tuple(deployment.nodes_by_release())
+        self.listings = {name: self.deployment.listing(name) for name in LISTINGS}
+        self.node_releases = tuple(self.deployment.nodes_by_release())
         """The releases of the application that single nodes state."""
-        self.unlisted_fields = {field for field in model.listed_only if self.product_releases((field, None)) is None}
+        self.unlisted_fields = {field for field in self.model.listed_only if self.product_releases((field, None)) is None}
         """The version fields that cannot change, because no pack lists the releases of the installed product."""
         self._current_values: dict[FactRef, FactValue] = {}
         self._item_values: dict[str, tuple[Value, ...]] = {}

@@ -12,9 +12,8 @@ from supportable.facts.fact import Absence, Value
 from supportable.facts.field_names import WORKLOAD_RELEASE
 from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.plan.model.chosen_values import FactValue, with_chosen_values
-from supportable.plan.model.cost_model import CostModel
 from supportable.plan.search.options import OptionFinder
-from supportable.plan.search.requirements import Option, Requirement, RequirementSet, is_number_of_topic
+from supportable.plan.search.requirements import Option, Requirement, is_number_of_topic
 from supportable.plan.search.search_facts import SearchExceptions, SearchFacts
 from supportable.policy.engine.compile import CODE_FALSE, CODE_UNKNOWN, UNKNOWN_BUT_HARMLESS, Listings, Outcomes, listings_of
 from supportable.policy.tables.moves import FieldMove
@@ -27,24 +26,16 @@ NO_POLICY_APPLIES = -1
 class SearchSpace(SearchFacts):
     """The facts of one deployment, with the options that a search chooses from."""
 
-    def __init__(
-        self,
-        requirement_set: RequirementSet,
-        deployment: Deployment,
-        model: CostModel,
-        keep: Iterable[str] = (),
-        allow: Mapping[str, tuple[Value | Absence, ...]] | None = None,
-        certain: bool = False,
-        exceptions: SearchExceptions = SearchExceptions(),  # noqa: B008 - never changed
-    ) -> None:
-        super().__init__(requirement_set, deployment, model, keep, allow, certain, exceptions)
+    def __post_init__(self) -> None:
+        super().__post_init__()
+        requirement_set, exceptions = self.requirement_set, self.exceptions
         self.runs: dict[object, Outcomes] = {}
         """A cache of pack outcomes by changed values. All spaces of one deployment may share it while their packs are alive."""
-        codes = requirement_set.rules.run(deployment.values, listings_of(deployment)).outcomes
+        codes = requirement_set.rules.run(self.deployment.values, listings_of(self.deployment)).outcomes
         self.broken = frozenset(number for position, number in requirement_set.by_rule if codes[position] == CODE_FALSE)
         """The cost model's compatibility rules that are broken before any change. A plan need not meet them."""
         self._resetting_moves: dict[str, list[FieldMove]] = {}
-        for move in model.moves.values():
+        for move in self.model.moves.values():
             for field in move.resets:
                 self._resetting_moves.setdefault(field, []).append(move)
 
