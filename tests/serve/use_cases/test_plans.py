@@ -1,8 +1,10 @@
 """The plan for a filter, and the groups of real answers, in a console with two fleets and saved deployments."""
 
 import html
+import json
 import re
 import time
+from functools import partial
 from io import BytesIO
 
 import pytest
@@ -10,9 +12,12 @@ from openpyxl import load_workbook
 
 from running_console import DAY, EXAMPLES, FENCING_OFF, INVENTORY
 from shipped import CACHE
+from supportable.fleet.planning import processes
 from supportable.policy.question import PolicyQuery
+from supportable.serve.storage import sources
+from supportable.serve.storage.database import open_database
 from supportable.serve.storage.selection import Selection
-from supportable.serve.work import selection_files, selection_plan
+from supportable.serve.work import fleet_tasks, selection_files, selection_plan
 
 pytestmark = pytest.mark.system("waits for a console to plan for whole fleets")
 
@@ -132,6 +137,22 @@ def test_a_workbook_takes_the_plans_of_its_page_unless_the_facts_have_changed(co
     download = ready(console, "/plan", name="planned-once", save="xlsx").content
     for budget in (write_workbook(packed), str(list(load_workbook(BytesIO(download))["Budget"].values))):
         assert "Windows Server 2016" in budget and "2012" not in budget
+
+
+@pytest.mark.parametrize("name", ["clusters", "machines"])
+def test_a_fleets_saved_plan_takes_the_plans_of_its_page_and_is_the_same_as_without(console, ids, monkeypatch, tmp_path, name):
+    monkeypatch.chdir(tmp_path)
+    question = PolicyQuery(as_of=DAY, known=DAY, cache=CACHE)
+    download = ready(console, f"/fleets/{name}/plan", save="json").json()
+    with open_database(console.database) as database:
+        (fleet,) = [fleet for fleet in sources.load_fleets(database, console.database) if fleet.id == name]
+    write_report = partial(fleet_tasks.write_report, fleet, question, kind="plan", until="", overdue="")
+    planned_anew = write_report()
+    _, packed = selection_plan.plan_selection(console.database, Selection(fleet=name), question)
+
+    monkeypatch.delattr(processes, "plan_configuration")
+    assert write_report(packed_plans=packed) == planned_anew
+    assert download["schedule"] == json.loads(planned_anew["json"])["schedule"] != []
 
 
 def test_the_budget_counts_only_the_servers_that_have_a_product(console):

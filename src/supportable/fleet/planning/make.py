@@ -5,7 +5,7 @@ Planning is slow, so systems whose facts lead to the same plan are grouped into 
 """
 
 import tempfile
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from pathlib import Path
 
@@ -19,6 +19,7 @@ from supportable.fleet.judging import FleetQuestion, Progress
 from supportable.fleet.output.judged_rows import JudgedRows
 from supportable.fleet.output.outputs import Output, is_workbook, open_output
 from supportable.fleet.output.workbook import Sheets, open_workbook
+from supportable.fleet.planning.configuration_plans import ConfigurationPlan
 from supportable.fleet.planning.ranking import rank_changes
 from supportable.fleet.planning.results import TARGET_STATUSES, FleetPlan, PlanScope, list_open_points
 from supportable.fleet.planning.schedule import list_jobs, list_work
@@ -36,11 +37,17 @@ CONFIGURATIONS_MAX = 2_000
 
 
 def plan_fleet(
-    question: FleetQuestion, request: Request, output: str | Path | None, on_progress: Progress, cache: Path | None
+    question: FleetQuestion,
+    request: Request,
+    output: str | Path | None,
+    on_progress: Progress,
+    cache: Path | None,
+    ready: Mapping[str, ConfigurationPlan] | None = None,
 ) -> FleetPlan:
     """Plan each configuration as `plan` does, to last three years or until `request.until`, and aggregate the work.
 
-    The table is written to `output` if given (see `fleet/output/outputs.py`).
+    The table is written to `output` if given (see `fleet/output/outputs.py`). Without one, the console can pass the plans that are `ready`
+    from its page, by key. They number the nodes otherwise, which only a table would show.
     """
     with _open_writer(output, question) as writer, judging.opened_fleet(question, cache) as (fleet, folder):
         from supportable.fleet.planning.rows import GroupedRows  # It needs the libraries that opening the fleet has checked for.
@@ -54,7 +61,7 @@ def plan_fleet(
         batches = rows_in_effect(fleet, question.as_of)
         rows.read(names.record_names(batches) if isinstance(writer, Sheets) else batches, on_progress)
 
-        configurations = rows.plan(CONFIGURATIONS_MAX, on_progress)
+        configurations = rows.plan(CONFIGURATIONS_MAX, on_progress, ready or {})
         plans = [configuration.plan for configuration in configurations]
         answers = collector.answers(on_progress) if collector else []
         work = list_work(configurations)

@@ -5,7 +5,7 @@ A *configuration* is a group of systems whose facts lead to the same plan. Separ
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 from supportable.answer.answer import Answer
@@ -63,8 +63,8 @@ class GroupedRows:
                 self._buffer.write(0, rows.append_column(_ANSWER_INDEX, column))
             on_progress(self.standings.total())
 
-    def plan(self, limit: int, on_progress: Progress) -> list[Configuration]:
-        """Return each configuration with its plan. The `limit` leaves out the rarest, so it affects few systems."""
+    def plan(self, limit: int, on_progress: Progress, ready: Mapping[str, ConfigurationPlan]) -> list[Configuration]:
+        """Return each configuration with its plan, which may be `ready` under a system's key. The `limit` leaves out the rarest."""
 
         def find_answer(number: int) -> Answer | None:
             answers = self._collector.answers(on_progress) if self._collector else []
@@ -73,8 +73,9 @@ class GroupedRows:
         found = self._grouping
         numbers = range(len(found.counts))
         most_common = sorted(numbers, key=lambda number: (-found.counts[number], found.keys[number]))[:limit]
-        deployments = {number: found.deployments[number] for number in most_common}
-        plans = plan_on_all_cores(self._planning, deployments, found.waivers, find_answer, on_progress)
+        plans = {number: ready[found.keys[number][0]] for number in most_common if found.keys[number][0] in ready}
+        deployments = {number: found.deployments[number] for number in most_common if number not in plans}
+        plans |= plan_on_all_cores(self._planning, deployments, found.waivers, find_answer, on_progress)
         for number in numbers - plans.keys():
             plans[number] = with_urgent_work(ConfigurationPlan(Outcome.NOT_SEARCHED), find_answer(number), self._planning.until)
         return [Configuration(plans[number], found.counts[number], found.keys[number], found.groups[number]) for number in numbers]

@@ -280,17 +280,19 @@ def _recheck(call: Call, fleet: str) -> None:
     call.console.renewal.wake()
 
 
-def report(call: Call, fleet: Fleet, *, kind: str) -> ReportTexts | None:
+def report(call: Call, fleet: Fleet, *, kind: str, packed_plans: bytes | None = None) -> ReportTexts | None:
     """Return the `check`, `summary` (only its JSON), `answers`, `forecast` or `plan` of a fleet; `None` while it is being computed."""
-    return call.console.report(*_build_report_task(call, fleet, kind))
+    return call.console.report(*_build_report_task(call, fleet, kind, packed_plans))
 
 
 def begin_report(call: Call, fleet: Fleet, *, kind: str) -> Progress:
     """Start computing a report unless that has already started, and return its progress."""
-    return call.console.begin_report(*_build_report_task(call, fleet, kind))[1]
+    return call.console.begin_report(*_build_report_task(call, fleet, kind, None))[1]
 
 
-def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, Callable[[], ReportTexts]]:
+def _build_report_task(
+    call: Call, fleet: Fleet, kind: str, packed_plans: bytes | None = None
+) -> tuple[Hashable, Callable[[], ReportTexts]]:
     """Return the key under which a report is cached, and the function that computes it."""
     until = read_until(call.given, "forecast") or clock.add_days(clock.today(), FORECAST_DAYS)
     overdue = describe_overdue(call.database, call.console.settings, AnswerSource(fleet=fleet.id))
@@ -299,7 +301,8 @@ def _build_report_task(call: Call, fleet: Fleet, kind: str) -> tuple[Hashable, C
     elif kind in ("check", "plan") and call.given.get("save") == "xlsx":
         kind = f"{kind} workbook"
     stored = _describe_for_worker(call, fleet)
-    task = partial(fleet_tasks.write_report, stored, call.console.question(), kind=kind, until=until, overdue=overdue)
+    question = call.console.question()
+    task = partial(fleet_tasks.write_report, stored, question, kind=kind, until=until, overdue=overdue, packed_plans=packed_plans)
     return (kind, stored, until, overdue, tuple(acceptances.list_all(call.database))), task
 
 

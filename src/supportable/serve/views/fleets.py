@@ -206,10 +206,17 @@ def _full_report(call: Call, *, kind: str) -> Response:
     if call.refused:
         return show(call, "fleet_frame", fleet=fleet)
     file_format = call["save"] if call["save"] in _FORMATS[kind] else _FORMATS[kind][0]
-    report = fleets.report(call, fleet, kind=kind)
+    name, packed_plans = f"{fleet.id}-{kind}.{file_format}", None
+    # While a new export is being checked, the page's plans are those of the old one.
+    if kind == "plan" and file_format != "xlsx" and not overview.progress_values(call, fleet.id)["pending"]:
+        chosen = systems.make_selection(call, {"fleet": fleet.id})
+        packed_plans = plans.find_packed_plans(call, chosen)
+        if packed_plans is None:
+            return show_download(call, None, name, progress=plans.begin_plan(call, chosen))
+    report = fleets.report(call, fleet, kind=kind, packed_plans=packed_plans)
     progress = "" if report else fleets.begin_report(call, fleet, kind=kind).text
     back = address("fleets", fleet.id) if kind == "answers" else ""
-    return show_download(call, report[file_format] if report else None, f"{fleet.id}-{kind}.{file_format}", progress=progress, back=back)
+    return show_download(call, report[file_format] if report else None, name, progress=progress, back=back)
 
 
 _FLEET_PATH = "/fleets/{fleet}"

@@ -179,10 +179,13 @@ def measure_export(fleet: StoredFleet, question: PolicyQuery, uploads: Mapping[s
         return ExportSize(systems, opened.report().rows, count_usable_values(opened) if isinstance(opened, MappedRows) else {})
 
 
-def write_report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, overdue: str) -> Mapping[str, Any]:
+def write_report(
+    fleet: StoredFleet, question: PolicyQuery, *, kind: str, until: str, overdue: str, packed_plans: bytes | None = None
+) -> Mapping[str, Any]:
     """Return a report's text, or a workbook's bytes, by format.
 
     `kind` is `forecast` (up to `until`), `plan`, `plan workbook`, `answers`, `summary`, `check` or `check workbook`.
+    `packed_plans` are those of the fleet's page.
     """
     accepted, cache = _load_accepted(fleet, question.as_of), question.cache
     fleet_question = write_fleet_files(fleet, question)._replace(overdue=overdue, find_accepted=lambda key, _: accepted.get(key, {}))
@@ -195,8 +198,10 @@ def write_report(fleet: StoredFleet, question: PolicyQuery, *, kind: str, until:
     if kind.startswith("plan"):
         from supportable.fleet.planning import make
         from supportable.plan.stages.request import Request
+        from supportable.serve.work.selection_plan import unpack_row_plans
 
-        planned = make.plan_fleet(fleet_question, Request(), book, report_progress, cache)
+        ready = unpack_row_plans(packed_plans, fleet.database, fleet.id) if packed_plans and not book else None
+        planned = make.plan_fleet(fleet_question, Request(), book, report_progress, cache, ready)
         return {"xlsx": book.read_bytes()} if book else {form: make.render(planned, form, 80) for form in ("html", "json")}
     if book:
         judging.check_fleet(fleet_question, None, report_progress, cache, answers=book)

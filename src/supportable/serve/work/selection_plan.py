@@ -5,7 +5,7 @@
 3. It collects the systems of each *line* of the page: a job, a day on which jobs are due, or an entry of a list such as "Extended support".
 4. It stores the systems of each line as a set, so that the line can link to them.
 
-It also returns the plans themselves, packed. The server keeps them with the page, and gives them to the task that writes the workbook.
+It also returns the plans themselves, packed. The server keeps them with the page, and gives them to the tasks that write its downloads.
 """
 
 import json
@@ -27,7 +27,7 @@ from supportable.fleet.planning.make import CONFIGURATIONS_MAX
 from supportable.fleet.planning.schedule import Configuration, Job, list_work
 from supportable.fleet.planning.tasks import last_day
 from supportable.fleet.reports import plan_words
-from supportable.fleet.rows.normal_form import deployment_with_doubts, topics_among
+from supportable.fleet.rows.normal_form import KEY, deployment_with_doubts, topics_among
 from supportable.fleet.rows.terms import without_origin
 from supportable.formatting.numbers import many
 from supportable.plan.make import Planning
@@ -108,6 +108,13 @@ def unpack_plans(packed: bytes, members: Sequence[SelectedSystem]) -> SelectionP
         return None
     by_id = {member.system.id: member for member in members}
     return SelectionPlans(configurations, [[by_id[system_id] for system_id in group] for group in ids], until)
+
+
+def unpack_row_plans(packed: bytes, address: Path | str, fleet: str) -> dict[str, ConfigurationPlan]:
+    """Return the plans of a fleet's page by the keys of its rows. A saved deployment may have other facts than its row, so it has none."""
+    plans = unpack_plans(packed, load_members(address, Selection(fleet=fleet)))
+    searched = [(plan, group) for plan, group in plans.with_members() if plan.outcome is not Outcome.NOT_SEARCHED] if plans else []
+    return {member.system.row[KEY]: plan for plan, group in searched for member in group if not member.known}
 
 
 def _digest_facts(members: Sequence[SelectedSystem]) -> bytes:
