@@ -38,7 +38,7 @@ def save_draft(path: Path, text: str) -> Path | None:
         if has_contents and path.read_bytes() == text.encode():
             return None
         with write_atomically(path) as temporary:
-            _write(temporary, text.encode())
+            write_to_disk(temporary, text.encode())
             if has_contents:
                 copy = keep_copy(path)
     return copy
@@ -61,7 +61,7 @@ def save_files(files: Sequence[tuple[Path, bytes]], replace: bool = False, *, pr
         for path, data in reversed(files):
             stack.enter_context(_explain_errors(path))
             temporary = stack.enter_context(write_atomically(path, replace=replace, private=private))
-            _write(temporary, data)
+            write_to_disk(temporary, data)
 
 
 @contextmanager
@@ -177,7 +177,8 @@ def _copy_access(original: Path, copy: Path) -> None:
         copy.chmod(stat.S_IMODE(status.st_mode))
 
 
-def _write(path: Path, data: bytes) -> None:
+def write_to_disk(path: Path, data: bytes) -> None:
+    """Write a file, and wait until it would survive a power cut."""
     path.write_bytes(data)
     flush_to_disk(path)  # A full disk may show only now.
 

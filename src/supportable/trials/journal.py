@@ -21,7 +21,7 @@ from typing import IO, NamedTuple
 
 from supportable.errors import Place, TrialsError, reason_of
 from supportable.files.parse_errors import describe_parse_error
-from supportable.files.save import flush_to_disk
+from supportable.files.save import flush_to_disk, write_to_disk
 from supportable.trials.lab_file import Lab
 from supportable.trials.trial import Trial, TrialEvidence
 
@@ -75,10 +75,7 @@ class Journal:
         data = text.encode("utf-8", "replace")
         with _explain_errors(path):
             path.parent.mkdir(parents=True, exist_ok=True)
-            with path.open("wb") as stream:
-                stream.write(data)
-                stream.flush()
-                os.fsync(stream.fileno())
+            write_to_disk(path, data)
             for folder in (path.parent, path.parent.parent):
                 flush_to_disk(folder)
         return TrialEvidence(name, hashlib.sha256(data).hexdigest())

@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from pathlib import Path
 
 from supportable.errors import SupportableError, UsageError, reason_of
+from supportable.files.save import write_to_disk
 from supportable.policy.folders.updates import backup_path
 
 
@@ -21,7 +22,9 @@ def write_folder(folder: Path, files: Mapping[str, str | bytes], replace: bool =
     try:
         shutil.rmtree(new, ignore_errors=True)
         for name, content in files.items():
-            _write(new / name, content.encode() if isinstance(content, str) else content)
+            path = new / name
+            path.parent.mkdir(parents=True, exist_ok=True)
+            write_to_disk(path, content.encode() if isinstance(content, str) else content)
         if folder.exists():
             shutil.rmtree(old, ignore_errors=True)
             folder.rename(old)
@@ -33,11 +36,3 @@ def write_folder(folder: Path, files: Mapping[str, str | bytes], replace: bool =
     finally:
         shutil.rmtree(new, ignore_errors=True)
     shutil.rmtree(old, ignore_errors=True)
-
-
-def _write(path: Path, data: bytes) -> None:
-    path.parent.mkdir(parents=True, exist_ok=True)
-    with path.open("wb") as file:
-        file.write(data)
-        file.flush()
-        os.fsync(file.fileno())
