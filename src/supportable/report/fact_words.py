@@ -33,10 +33,8 @@ def fact_label(field: str, *, in_group: bool = False) -> str:
     return f"{label(group)}, {field_label}"
 
 
-def is_derived(fact: Fact | None) -> bool:
+def is_derived(fact: Fact) -> bool:
     """Whether a fact was inferred from other facts."""
     reasons = reasons_for()
-    if fact is None:
-        return False
     # The source of an inferred fact has the reason at the end of its `place`.
     return any((source.place or "").endswith(reasons) for source in fact.sources)
