@@ -142,17 +142,15 @@ class TrialRunner:
         # An old gap counts too if moving what is due anyway may close it.
         inconclusive = assumed.outcome_with_defaults.completeness.inconclusive_clauses
         is_unlisted_pair = any(OS_RELEASE in rule.fields and WORKLOAD_RELEASE in rule.fields for rule in inconclusive)
-        counts_old_gaps = is_unlisted_pair and self._leaves_half_of_pair(proposal)
+        # Whether only one of the operating system and the application moves, though the other is due.
+        unmoved_fields = {OS_RELEASE, WORKLOAD_RELEASE} - proposal.fields
+        leaves_half_of_pair = len(unmoved_fields) == 1 and unmoved_fields <= self.due
+        counts_old_gaps = is_unlisted_pair and leaves_half_of_pair
         if not counts_old_gaps:
             gaps -= _list_gaps(self.start.assumed)
         if not gaps:
             return 0, ()
         return len(gaps), assumed.outcome_with_defaults.completeness.gap_fields
-
-    def _leaves_half_of_pair(self, proposal: Proposal) -> bool:
-        """Return whether only one of the operating system and the application moves, though the other is due."""
-        unmoved_fields = {OS_RELEASE, WORKLOAD_RELEASE} - proposal.fields
-        return len(unmoved_fields) == 1 and unmoved_fields <= self.due
 
 
 def facts_of(moves: Sequence[ReleaseMove]) -> dict[str, Value]:

@@ -228,7 +228,10 @@ def _not_understood(text: str, hint: str | None, *, form_hint: str = "") -> Usag
 
 def _interpret_for_node(change: Change, node: Facts, today: str) -> Change:
     """Return a named change as it applies to this node: which layer it replaces, and by which release."""
-    if _may_be_guest(node):
+    software = (node.get(WORKLOAD_PRODUCT), node.get(OS_RELEASE))
+    runs_hypervisor = any(name in FIELDS[HYPERVISOR].values for name in software if name != "other")
+    may_be_guest = node.get(VIRTUAL, not runs_hypervisor)
+    if may_be_guest:
         change = _for_guests(change)
     if HYPERVISOR not in change.facts:
         return change
@@ -239,12 +242,6 @@ def _interpret_for_node(change: Change, node: Facts, today: str) -> Change:
     if HYPERVISOR_VERSION not in change.facts:
         return change
     return _with_minor_release(change, str(node[HYPERVISOR_VERSION]) if is_host_upgrade else None, today)
-
-
-def _may_be_guest(node: Facts) -> bool:
-    software = (node.get(WORKLOAD_PRODUCT), node.get(OS_RELEASE))
-    runs_hypervisor = any(name in FIELDS[HYPERVISOR].values for name in software if name != "other")
-    return bool(node.get(VIRTUAL, not runs_hypervisor))
 
 
 def _for_guests(change: Change) -> Change:

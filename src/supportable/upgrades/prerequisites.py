@@ -91,7 +91,9 @@ def _check(note: procedures.ProcedureNote, nodes: Sequence[KnownValues]) -> tupl
     nodes = [_precise_enough(node, note.requires) for node in nodes]
     for node in nodes:
         if truth_for(note.requires, node) is FALSE:
-            return PrerequisiteState.CONTRADICTED, _describe_facts_read(note.requires, node)
+            fields = dict.fromkeys(atom.field for atom in atoms_of(note.requires) if atom.field in node)
+            facts_read = [release_name(field, node) or f"{label(field)} {name_of(field, node[field])}" for field in fields]
+            return PrerequisiteState.CONTRADICTED, ", ".join(facts_read)
     is_met = all(fits(note.requires, node) for node in nodes)
     return PrerequisiteState.MET if is_met else PrerequisiteState.UNCHECKED, ""
 
@@ -103,8 +105,3 @@ def _precise_enough(node: KnownValues, condition: Condition) -> KnownValues:
         if isinstance(atom, Order) and str(atom.bound).startswith(f"{values.get(atom.field)}."):
             del values[atom.field]
     return values
-
-
-def _describe_facts_read(condition: Condition, node: KnownValues) -> str:
-    fields = dict.fromkeys(atom.field for atom in atoms_of(condition) if atom.field in node)
-    return ", ".join(release_name(field, node) or f"{label(field)} {name_of(field, node[field])}" for field in fields)

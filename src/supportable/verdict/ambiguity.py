@@ -124,7 +124,9 @@ class _ClauseRewriter:
                 return condition
 
     def _in_matrix(self, table: Matrix, assumed: bool) -> Condition:
-        if self._compares_unordered_value(table):
+        cells = (cell for row in table.rows for cell in row.cells)
+        compares_unordered_value = any(isinstance(cell, Order) and cell.field in self.ambiguous.unordered for cell in cells)
+        if compares_unordered_value:
             # A cell is one condition on one field, and cannot take the exception for that value.
             return self.condition(_as_plain_condition(table), assumed)
         if table.unlisted is not Truth.UNKNOWN:
@@ -132,10 +134,6 @@ class _ClauseRewriter:
         name = f"{table.id}, {'open' if assumed else 'closed'}"
         self.new_tables.setdefault(name, table._replace(id=name, unlisted=_truth(assumed)))
         return InMatrix(name)
-
-    def _compares_unordered_value(self, table: Matrix) -> bool:
-        cells = (cell for row in table.rows for cell in row.cells)
-        return any(isinstance(cell, Order) and cell.field in self.ambiguous.unordered for cell in cells)
 
 
 def _as_plain_condition(table: Matrix) -> Condition:

@@ -72,19 +72,15 @@ def _add_edits(edits: tuple[RuleEdit, ...], more: tuple[RuleEdit, ...]) -> tuple
     """Combine edits. Moving the same bound again, for another machine, extends the earlier edit."""
     combined = list(edits)
     for edit in more:
+        moves_bound = edit.kind == "bound" or (edit.kind == "cell" and isinstance(edit.after, Order))
         for place, earlier in enumerate(combined):
-            if _moves_bound_again(edit, earlier):
+            is_same_place = (earlier.kind, earlier.table, earlier.row) == (edit.kind, edit.table, edit.row)
+            if moves_bound and is_same_place and earlier.after == edit.before:
                 combined[place] = edit._replace(before=earlier.before, steps=earlier.steps + edit.steps)
                 break
         else:
             combined.append(edit)
     return tuple(combined)
-
-
-def _moves_bound_again(edit: RuleEdit, earlier: RuleEdit) -> bool:
-    moves_bound = edit.kind == "bound" or (edit.kind == "cell" and isinstance(edit.after, Order))
-    is_same_place = (earlier.kind, earlier.table, earlier.row) == (edit.kind, edit.table, edit.row)
-    return moves_bound and is_same_place and earlier.after == edit.before
 
 
 class _ConditionEditor:

@@ -16,7 +16,10 @@ def find_same_problems(problem: Problem, own_problems: Sequence[Problem], others
     `own_problems` are all problems of the answer that has `problem`.
     """
     same_rule = [other for other in others if other.clause == problem.clause]
-    if _has_more_instances(problem, own_problems, same_rule):
+    # Whether more applications break the problem's rule in its own answer than in the other.
+    own_applications = {own.application for own in own_problems if own.clause == problem.clause}
+    has_more_instances = 0 < len({other.application for other in same_rule}) < len(own_applications)
+    if has_more_instances:
         # SQL Server 2016 was added beside 2014. Had it replaced that, the problem would be the same.
         return [other for other in same_rule if other.text == problem.text]
     if same_rule:
@@ -25,12 +28,6 @@ def find_same_problems(problem: Problem, own_problems: Sequence[Problem], others
     own_clauses = {own.clause for own in own_problems}
     under_other_rules = [other for other in others if other.clause not in own_clauses]
     return [other for other in under_other_rules if _is_same_fault(problem, other)]
-
-
-def _has_more_instances(problem: Problem, own_problems: Sequence[Problem], same_rule: Sequence[Problem]) -> bool:
-    """Return whether more applications break a problem's rule in its own answer than in the other."""
-    applications = {own.application for own in own_problems if own.clause == problem.clause}
-    return 0 < len({other.application for other in same_rule}) < len(applications)
 
 
 def subtract_problems(problems: Sequence[Problem], others: Sequence[Problem]) -> tuple[Problem, ...]:

@@ -26,7 +26,9 @@ def judge_possible(entries: Sequence[Program], system: RuleEvaluation, *, as_of:
     for doubt, row in judge_mentions(entry_by_mention, system, as_of=as_of) if entry_by_mention else ():
         if row.program and not row.until:
             entry = entry_by_mention[row.program]
-            reason, remedy = f"may be {row.product}, which {doubt.reason}", _advise(entry, row.product)
+            reason = f"may be {row.product}, which {doubt.reason}"
+            otherwise = "give its name the value `other` under `names` in the mapping" if entry.column else "take its entry out of the list"
+            remedy = f"If `{entry.name}` is {row.product}, upgrade or remove it. If it is another program, {otherwise}."
             own_row = row._replace(product=entry.name, program=entry, vendor=None, ended="")
             yield DoubtfulProgram(doubt._replace(typed=entry.name, reason=reason, remedy=remedy), own_row)
 
@@ -37,8 +39,3 @@ def _make_mention(possible: Program, system: RuleEvaluation) -> Program:
     else:
         name = name_application(read_application(possible.full_name))
     return Program(name, possible.source, Presence.MENTIONED)
-
-
-def _advise(entry: Program, release: str) -> str:
-    otherwise = "give its name the value `other` under `names` in the mapping" if entry.column else "take its entry out of the list"
-    return f"If `{entry.name}` is {release}, upgrade or remove it. If it is another program, {otherwise}."

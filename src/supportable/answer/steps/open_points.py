@@ -92,7 +92,12 @@ def _list_most_useful(assessment: RuleEvaluation, guess: Guess | None) -> list[O
     if assessment.takes_defaults:
         questions = _put_doubts_first(_ask_for_facts(assessment), assessment)
     else:
-        questions = _ask_for_identity(assessment, guess)
+        context = assessment.context
+        questions = []
+        for identity in assessment.evaluated.first_questions:
+            questions.append(open_question(identity.question, (identity.field,), context.known, read_by=context.read_by))
+        if guess is not None:
+            questions[0] = guess.question
     about_missing_nodes = assessment.normalised.filled.questions
     room = QUESTIONS_MAX - len(about_missing_nodes)
     return [*questions[:room], *about_missing_nodes]
@@ -133,16 +138,6 @@ def _ask_about(record: UnclearInput, assessment: RuleEvaluation) -> OpenQuestion
         return question._replace(suggested="yes")
     value = context.known.node_views()[0].get(field)
     return question._replace(suggested=value) if isinstance(value, str) else question
-
-
-def _ask_for_identity(assessment: RuleEvaluation, guess: Guess | None) -> list[OpenQuestion]:
-    context = assessment.context
-    questions = []
-    for identity in assessment.evaluated.first_questions:
-        questions.append(open_question(identity.question, (identity.field,), context.known, read_by=context.read_by))
-    if guess is not None:
-        questions[0] = guess.question
-    return questions
 
 
 def _ask_for_facts(assessment: RuleEvaluation) -> list[OpenQuestion]:

@@ -94,7 +94,9 @@ def read_statements(typed: str, known_facts: Fields | None = None) -> TextReadin
         if not aliases:
             continue
         renamed = _read_in_passes(with_usual_name(best.words, best.text, usual, aliases), best.known_facts)
-        if _is_read_better(renamed, best):
+        # A reading is better if it gives more fields, fewer conflicts or fewer words left over, and is worse in none.
+        gains = [new - old for new, old in zip(_score_reading(renamed), _score_reading(best), strict=True)]
+        if min(gains) >= 0 and max(gains) > 0:
             best = renamed
     if best.form is TextForm.QUESTION:
         return best
@@ -135,12 +137,6 @@ def _has_own_meaning(alias: TokenName, reading: TextReading) -> bool:
         if hides_it or not statement.fields.items() <= product.items():
             return True
     return False
-
-
-def _is_read_better(one: TextReading, other: TextReading) -> bool:
-    """Return whether one reading gives more fields than another, fewer conflicts or fewer words left over, and is worse in none."""
-    gains = [merit - others for merit, others in zip(_score_reading(one), _score_reading(other), strict=True)]
-    return min(gains) >= 0 and max(gains) > 0
 
 
 def _score_reading(reading: TextReading) -> tuple[int, int, int]:
@@ -291,7 +287,10 @@ def _positions_explained(
             explained.update(range(*statement.span))
     for phrase, match in phrase_matches:
         explained.update(context.accounted_for(phrase))
-        if not _is_small_talk(phrase):
+        # Small talk only makes its words count as recognised, whatever stands around them.
+        states_nothing = phrase.sets == () and not phrase.implies
+        is_small_talk = states_nothing and phrase.when == ALWAYS and not phrase.near
+        if not is_small_talk:
             explained.update(match.taken)
     return explained
 
@@ -322,12 +321,6 @@ def _is_unread(reply: LabelReply, statements: Sequence[Statement], names: Sequen
         if statement.fields and not statement.component:
             return False
     return not any(name.first < reply.last and reply.first < name.last for name in names)
-
-
-def _is_small_talk(phrase: Phrase) -> bool:
-    """Return whether a phrase only makes its words count as recognised, whatever stands around them."""
-    states_nothing = phrase.sets == () and not phrase.implies
-    return states_nothing and phrase.when == ALWAYS and not phrase.near
 
 
 def _cues_outside(cues: Cues, positions: set[int]) -> Cues:

@@ -41,8 +41,11 @@ def _cells(document: Document, pack: Pack, known_ids: set[str]) -> list[str]:
     """Return a document's cells, in the order of the template's columns. `known_ids` are those of the documents of all packs."""
     clauses = [clause for clause in pack.clauses if clause.citation.document == document.id]
     earliest_date = f"not before {document.not_before}" if document.not_before else "no date"
+    is_web_address = document.address.startswith(("https://", "http://"))
+    breaks_markdown = any(character in document.address for character in " ()|")
+    link = f"[{document.id}]({document.address})" if is_web_address and not breaks_markdown else document.id
     return [
-        f"{_link(document)}: {_escape(document.title)}",
+        f"{link}: {_escape(document.title)}",
         _escape(document.revision),
         document.published or earliest_date,
         _count_by_kind(clauses, pack),
@@ -50,12 +53,6 @@ def _cells(document: Document, pack: Pack, known_ids: set[str]) -> list[str]:
         CONFIDENCE_WORDS[document.confidence] or "read in full",
         _describe_missing(document, clauses, known_ids),
     ]
-
-
-def _link(document: Document) -> str:
-    is_web_address = document.address.startswith(("https://", "http://"))
-    breaks_markdown = any(character in document.address for character in " ()|")
-    return f"[{document.id}]({document.address})" if is_web_address and not breaks_markdown else document.id
 
 
 def _count_by_kind(clauses: Sequence[Clause], pack: Pack) -> str:

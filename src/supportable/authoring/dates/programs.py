@@ -14,20 +14,17 @@ _SUPPORT = "support"
 def list_differences(product: ProgramProduct, old: ProductCycles, new: ProductCycles, today: str) -> Iterator[Difference]:
     """Yield how the renewed cycles of a product differ from the earlier ones."""
     old_cycles = {cycle.name: cycle for cycle in old.cycles}
-    for cycle in new.cycles:
-        if cycle.name in old_cycles:
-            yield from _compare_ends(product, old_cycles[cycle.name], cycle, today)
-        else:
-            yield Difference(DifferenceKind.NEW, product, cycle.name, _SUPPORT, theirs=cycle.end)
-
-
-def _compare_ends(product: ProgramProduct, ours: Cycle, theirs: Cycle, today: str) -> Iterator[Difference]:
-    if ours.end != theirs.end:
-        kind = classify_change(ours.last_day, None if theirs.is_open else theirs.last_day, today)
-        yield Difference(kind, product, ours.name, _SUPPORT, ours.end, theirs.end)
-    # Paid support changes no status of a program, so nobody has to confirm it.
-    if ours.extended != theirs.extended:
-        yield Difference(DifferenceKind.MOVED, product, ours.name, EXTENDED, ours.extended, theirs.extended)
+    for theirs in new.cycles:
+        ours = old_cycles.get(theirs.name)
+        if ours is None:
+            yield Difference(DifferenceKind.NEW, product, theirs.name, _SUPPORT, theirs=theirs.end)
+            continue
+        if ours.end != theirs.end:
+            kind = classify_change(ours.last_day, None if theirs.is_open else theirs.last_day, today)
+            yield Difference(kind, product, ours.name, _SUPPORT, ours.end, theirs.end)
+        # Paid support changes no status of a program, so nobody has to confirm it.
+        if ours.extended != theirs.extended:
+            yield Difference(DifferenceKind.MOVED, product, ours.name, EXTENDED, ours.extended, theirs.extended)
 
 
 def list_missing(product: ProgramProduct, old: ProductCycles, source_cycles: tuple[Cycle, ...], today: str) -> Iterator[Difference]:

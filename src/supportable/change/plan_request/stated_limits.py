@@ -90,7 +90,9 @@ def split_limits(text: str, today: str) -> tuple[str, list[StatedLimit]]:
             begins_with_facts = kind is not LimitKind.KEEP and _list_fields(clause[: match.start()], today)
             words = clause[match.start() :] if begins_with_facts else clause
             limit = StatedLimit(kind, words, clause[match.end() :].strip())
-            rest = _remove_clause(text, words, separator)
+            # The brackets around the words, or the separator before them, go with them.
+            typed = next((form for form in (f" ({words})", separator + words) if form in text), words)
+            rest = text.replace(typed, "", 1).strip(" ,;:.")
             if kind in (LimitKind.UP_TO, LimitKind.BELOW) and not _read_bound(limit, parse(rest, today).deployment, today):
                 continue  # It limits something other than a release.
             limits.append(limit)
@@ -99,12 +101,6 @@ def split_limits(text: str, today: str) -> tuple[str, list[StatedLimit]]:
                 text = rest
             break
     return text, limits
-
-
-def _remove_clause(text: str, words: str, separator: str) -> str:
-    """Return a text without some words, and without the brackets around them or the separator before them."""
-    typed = next((form for form in (f" ({words})", separator + words) if form in text), words)
-    return text.replace(typed, "", 1).strip(" ,;:.")
 
 
 def _list_fields(words: str, today: str) -> set[str]:

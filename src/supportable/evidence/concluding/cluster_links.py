@@ -19,20 +19,16 @@ def with_link_facts(records: EvidenceRecords) -> EvidenceRecords:
     """Replace the addresses of links and interfaces with the facts that they show together."""
     if not records.has(reader.NetworkInterface, reader.LinkAddresses, reader.NodeIdentity):
         return records
-    links_by_node = _list_links(records)
+    # The interfaces that carry the links of each node that shows all of them.
+    interfaces = {interface.address: interface for interface in records.of(reader.NetworkInterface)}
+    complete_nodes = [node for node in records.of(reader.LinkAddresses) if interfaces.keys() >= set(node.addresses)]
+    links_by_node = [[interfaces[address] for address in node.addresses] for node in complete_nodes]
     in_a_cloud = bool(records.values_of("nodes.cloud") - {ABSENT})
     facts: list[reader.ReaderOutput] = []
     for links in links_by_node:
         facts += _observe_addresses(links, in_a_cloud=in_a_cloud)
     facts += _observe_redundancy([link for links in links_by_node for link in links])
     return records.without(records.of(reader.NetworkInterface, reader.LinkAddresses, reader.NodeIdentity)).plus(facts)
-
-
-def _list_links(records: EvidenceRecords) -> list[list[reader.NetworkInterface]]:
-    """Return the interfaces that carry the links of each node that shows all of them."""
-    interfaces = {interface.address: interface for interface in records.of(reader.NetworkInterface)}
-    complete_nodes = [node for node in records.of(reader.LinkAddresses) if interfaces.keys() >= set(node.addresses)]
-    return [[interfaces[address] for address in node.addresses] for node in complete_nodes]
 
 
 def _observe_addresses(links: Sequence[reader.NetworkInterface], *, in_a_cloud: bool) -> Iterator[Observation]:

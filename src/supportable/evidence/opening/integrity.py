@@ -49,18 +49,15 @@ class ManifestVerifier:
         """Return the records, read files and unread files, with files that fail verification moved to the unread ones."""
         if not self._manifests:
             return list(records), list(read), list(unread)
-        records = self._complete_manifests(records)
+        # Add the gaps that the collector did not record to each manifest.
+        completed = {manifest.source: _with_unrecorded_gaps(manifest, records) for manifest in self._manifests}
+        self._manifests = list(completed.values())
+        records = [completed.get(entry.source, entry) if isinstance(entry, NodeReport) else entry for entry in records]
         self._hash_early_files()
         broken_files = {file: reason for manifest in self._manifests for file, reason in mismatches(manifest, self._digests).items()}
         records = [_add_losses(entry, broken_files) if isinstance(entry, NodeReport) else entry for entry in records]
         still_read = [(file, readers) for file, readers in read if file not in broken_files]
         return self._keep_verified(records, broken_files), still_read, self._list_unread(unread, broken_files)
-
-    def _complete_manifests(self, records: Sequence[ReaderOutput]) -> list[ReaderOutput]:
-        """Add the gaps that the collector did not record to each manifest. Return the records with these manifests."""
-        completed = {manifest.source: _with_unrecorded_gaps(manifest, records) for manifest in self._manifests}
-        self._manifests = list(completed.values())
-        return [completed.get(entry.source, entry) if isinstance(entry, NodeReport) else entry for entry in records]
 
     def _hash_early_files(self) -> None:
         """Reopen the path to hash the files that came before their manifest, if there are any."""

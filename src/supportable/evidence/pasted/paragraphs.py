@@ -158,13 +158,11 @@ class _ParagraphSplitter:
         # The titles of a table's columns are underlined with dashes.
         return below.startswith("----") and " " in text and not text.startswith(" ")
 
-    def _extract_lines(self, start: int, end: int) -> Evidence:
+    def _recognise(self, start: int, end: int) -> Reader | None:
         # Readers also go by the name of the file or command, which fits only the first output. A final `/` hides it from them.
         name = self._name if start <= self._first_output < end else f"{self._name}/"
-        return unwrap_text(Evidence(name, "\n".join(self._lines[start:end]) + "\n"))
-
-    def _recognise(self, start: int, end: int) -> Reader | None:
-        return self._find_reader(self._extract_lines(start, end))
+        evidence = Evidence(name, "\n".join(self._lines[start:end]) + "\n")
+        return self._find_reader(unwrap_text(evidence))
 
     def _recognise_beginning(self, start: int) -> Reader | None:
         """Return the reader of an output whose first paragraph is only a title."""

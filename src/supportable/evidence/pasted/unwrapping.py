@@ -46,19 +46,16 @@ def unwrap_text(evidence: Evidence) -> Evidence:
     >>> unwrap_text(Evidence("a", "> OS:\\xa0a\\n> \\n> b\\n")).text
     'OS: a\\n\\nb\\n'
     """
-    text = _without_padding(evidence.text)
+    # Remove NUL characters that only pad the end. The last of them may be half of one.
+    before, nul, after = evidence.text.partition("\0")
+    is_padded = before and nul and after.lstrip("\0") in ("", CUT_CHARACTER)
+    text = before if is_padded else evidence.text
     is_binary = "\0" in text[:8192]
     # XML and JSON delimit their own values, so they need no cleaning unless they were pasted.
     is_clean_document = not is_binary and is_document(text) and not _looks_pasted(text[:8192])
     if not is_binary and not is_clean_document:
         text = _clean_text(text)
     return evidence if text is evidence.text else evidence._replace(text=text)
-
-
-def _without_padding(text: str) -> str:
-    """Remove NUL characters that only pad the end. The last of them may be half of one."""
-    before, nul, after = text.partition("\0")
-    return before if before and nul and after.lstrip("\0") in ("", CUT_CHARACTER) else text
 
 
 def _clean_text(text: str) -> str:

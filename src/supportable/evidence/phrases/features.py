@@ -228,9 +228,6 @@ def product_names(system: Fields) -> str:
 def has_phrase(name: str) -> bool:
     """Return whether a phrase reads this whole name as a fact about some system."""
     text = text_of(name)
-    templates = (template for phrase in filter(_states_facts, phrases_for("phrases", text.stems)) for template in phrase.say)
+    with_facts = (phrase for phrase in phrases_for("phrases", text.stems) if phrase.sets and not (phrase.unknown or phrase.differ))
+    templates = (template for phrase in with_facts for template in phrase.say)
     return any(len(match.taken) == len(text.tokens) for template in templates for match in text.matches(template))
-
-
-def _states_facts(phrase: Phrase) -> bool:
-    return bool(phrase.sets) and not (phrase.unknown or phrase.differ)

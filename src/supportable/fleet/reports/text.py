@@ -72,13 +72,10 @@ def _render_closing(fleet: FleetCheck, answers: FleetAnswers, plan: str, width: 
     more = "Fixes and assumptions: `--full`."
     if is_large:
         more += " Every system: `--answers FILE.xlsx`. A page: `--report FILE.html`."
-    yield from closing_lines(_without_names_in_rows(fleet.report, answers), answers, more, width)
-
-
-def _without_names_in_rows(report: InventoryReport, answers: FleetAnswers) -> InventoryReport:
-    """Drop the unrecognised texts if rows name them all, as in "No dates for Quillbook 8". No mapping helps with those."""
-    are_all_named = answers.undated_software.issuperset(name.text for name in report.unknown_names)
-    return report._replace(unknown_names=()) if are_all_named else report
+    # Drop the unrecognised texts if rows name them all, as in "No dates for Quillbook 8". No mapping helps with those.
+    are_all_named = answers.undated_software.issuperset(name.text for name in fleet.report.unknown_names)
+    report = fleet.report._replace(unknown_names=()) if are_all_named else fleet.report
+    yield from closing_lines(report, answers, more, width)
 
 
 def closing_lines(report: InventoryReport, answers: FleetAnswers | None, more: str, width: int) -> list[str]:

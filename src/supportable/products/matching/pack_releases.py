@@ -305,19 +305,16 @@ def write_pack_filters() -> tuple[str, ...]:
     names = _list_names()
     numbered = "|".join(sorted({_match_ending(name, 3) for name in names.numbered if len(name) > 1}))
     complete = "|".join(sorted({_match_ending(name, 5) for name in names.complete}))
+    editions = (name for name in all_names() if name.field.endswith(".edition"))
+    edition_words = {word for edition in editions for spelling in edition.spellings for word in spelling.lower().split() if word.isalpha()}
     # `between` has lost its spaces. An optional space after each letter would make RE2 much slower.
-    words = "|".join(sorted(names.between | _list_edition_words()))
+    words = "|".join(sorted(names.between | edition_words))
     between = rf"(?:[^a-z0-9]|\(r\)|\(tm\))*(?:(?:{words})[^a-z0-9]*)*"
     return (
         rf"(?i)(?:{numbered}){between}{_NUMBER}",  # `SQL Express 2012`
         rf"(?i){complete}",  # `Debian stretch`
         r"(?i)(?:^|[^a-z0-9])[a-z][ _-]?(?:2k|20[0-3]\d(?:\D|$))",  # `W2K12`, `W2012`
     )
-
-
-def _list_edition_words() -> set[str]:
-    editions = (name for name in all_names() if name.field.endswith(".edition"))
-    return {word for edition in editions for spelling in edition.spellings for word in spelling.lower().split() if word.isalpha()}
 
 
 def _match_ending(name: str, letters: int) -> str:

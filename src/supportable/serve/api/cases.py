@@ -122,14 +122,10 @@ def add_event(call: Call) -> Response:
     """Add an entry. An action that the policy does not allow is still recorded, with the objections."""
     if "if-match" not in call.request.headers:
         raise Refusal(428, "an entry needs `If-Match`", "send the ETag of the case as you last saw it")
-    receipts = _receipts_in(call.request.headers.getlist("if-match"))
+    # A weak tag keeps its `W/`, so it never matches (RFC 9110, 13.1.1).
+    tags = [tag.strip() for tag in ",".join(call.request.headers.getlist("if-match")).split(",")]
+    receipts = None if tags == ["*"] else [tag.strip('"') for tag in tags]
     return _reply_to_write(call, cases.add_entry(call, receipts))
-
-
-def _receipts_in(fields: list[str]) -> list[str] | None:
-    """Return the receipts in `If-Match`, or `None` for `*`. A weak tag keeps its `W/`, so it never matches (RFC 9110, 13.1.1)."""
-    tags = [tag.strip() for tag in ",".join(fields).split(",")]
-    return None if tags == ["*"] else [tag.strip('"') for tag in tags]
 
 
 def import_case(call: Call) -> Response:

@@ -159,12 +159,6 @@ def _view_table(matrix: Matrix, values: _Cells, *, can_fail: bool) -> _TableView
     return _TableView(matching, of_other_rows)
 
 
-def _warning_days(pack: Pack) -> set[str]:
-    """Return the days from which a headline may warn that the pack's rules or life cycles are old."""
-    days = {pack.document(clause.citation.document).current_on for clause in pack.clauses if clause.life_cycle}
-    return {stale_from(day) for day in (*days, last_read_day(pack)) if day}
-
-
 class DueDates:
     """Finds due dates. It needs whole packs, with past and future rows, and not the packs as they are on one date."""
 
@@ -175,7 +169,9 @@ class DueDates:
         for pack in packs:
             # Without its tables, a pack has only the dates of its documents and rules.
             common_dates.update(_dates_in(pack._replace(matrices=())))
-            common_dates.update(_warning_days(pack))
+            # The days from which a headline may warn that the pack's rules or life cycles are old.
+            read_days = {pack.document(clause.citation.document).current_on for clause in pack.clauses if clause.life_cycle}
+            common_dates.update(stale_from(day) for day in (*read_days, last_read_day(pack)) if day)
             for dated in self._dated_tables(pack):
                 self._tables.append(dated)
                 # Notes and fixes change after a planned end, before the row expires.

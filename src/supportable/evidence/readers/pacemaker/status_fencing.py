@@ -79,13 +79,10 @@ def _is_whole(lines: list[str], heading_line: int, checker: LineChecker) -> bool
         list_lines.append((number, line))
     count_match = _RESOURCE_COUNT.search("\n".join(lines[:heading_line]))
     primitives = sum(parse_status_resource(line.strip(), Source("")) is not None for _, line in list_lines)
-    return count_match is not None and int(count_match[1]) == primitives + _count_clone_instances(list_lines)
-
-
-def _count_clone_instances(list_lines: list[Line]) -> int:
-    """Count the nodes in lines such as `Started: [ a b ]`."""
-    lists = [line.partition("[")[2].partition("]")[0] for _, line in list_lines if _INSTANCES.fullmatch(line.strip())]
-    return len(" ".join(lists).split())
+    # A clone has an instance for each node in lines such as `Started: [ a b ]`.
+    node_lists = [line.partition("[")[2].partition("]")[0] for _, line in list_lines if _INSTANCES.fullmatch(line.strip())]
+    clone_instances = len(" ".join(node_lists).split())
+    return count_match is not None and int(count_match[1]) == primitives + clone_instances
 
 
 def _shows_its_agent(resource: str, below: list[str]) -> bool:

@@ -48,7 +48,10 @@ class ShownCells:
         noted: Counter[tuple[str, str]] = Counter()
         doubted: set[str] = set()
         trusted: set[str] = set()
-        for table in _read_tables(inventory, _list_columns_to_read(inventory, mapping)):
+        # The mapped columns in the order of the file, each after the one that may have its label.
+        names, mapped = name_as_mapped(list(inventory.columns()), mapping), mapping.columns_read()
+        columns_to_read = [name for place, name in enumerate(names) if not mapped.keys().isdisjoint(names[place : place + 2])]
+        for table in _read_tables(inventory, columns_to_read):
             is_understood = find_understood_rows(table, mapping)
             is_machine = find_machine_rows(table, mapping, is_understood)
             noted.update(count_noted_secrets(table, mapping, is_understood, may_be_note=_find_unexplained_rows(table, mapping, is_machine)))
@@ -238,12 +241,6 @@ def _read_tables(inventory: Inventory, names: Sequence[str]) -> Iterator[Any]:
 def list_parts(column: Column) -> tuple[str | None, ...]:
     """Return the names of the columns whose cells are read together."""
     return column.name, column.version_column, column.minor_column, column.fallback_column
-
-
-def _list_columns_to_read(inventory: Inventory, mapping: InventoryMapping) -> list[str]:
-    """Return the mapped columns in the order of the file, each after the one that may have its label."""
-    names, mapped = name_as_mapped(list(inventory.columns()), mapping), mapping.columns_read()
-    return [name for place, name in enumerate(names) if not mapped.keys().isdisjoint(names[place : place + 2])]
 
 
 def _takes_any_text(column: Column) -> bool:
