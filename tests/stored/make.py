@@ -74,6 +74,25 @@ names: {products: {Node 16: Node.js 16, Acme 3: other}}
 """,
 }
 """Programs that run, are installed and are mentioned. All have ended long ago, so that new dates change no result."""
+TERMS = {
+    "terms.yaml": """
+deployment: terms
+os: RHEL 7.9
+cluster: none
+application: PostgreSQL 12
+programs: ["Tomcat 8.5 (vendor's package)"]
+extended_support: ELS until 2027-06-30
+contracts: [{name: Acme, product: PostgreSQL 12, until: 2027-12-31}]
+accepted_risks: [{problem: Tomcat 8.5, until: 2027-05-31, ticket: RISK-114, reason: being replaced}]
+""",
+    "terms.csv": """
+Host,OS,Software,Extended support,Accepted risk,Ticket
+paid,RHEL 7.9,,ELS until 2027-06-30,,
+risk,Windows Server 2008 R2,,,Windows Server 2008 R2 until 2027-05-31,RISK-114
+letter,Windows Server 2019,SQL Server 2014,,,
+""",
+}
+"""Paid support and accepted risks. The machine `letter` gets a waiver."""
 DAYS = {"as_of": "2026-12-18", "known": "2026-12-18"}
 PACKS = ("oracle-virtualisation", "proxmox-ve-lifecycle", "sios-lifekeeper")
 """Packs as a user may have copied them."""
@@ -164,7 +183,7 @@ for name in ("catalogue", "fleet", "file-server", "exchange", "powerha"):
 for name in PACKS:
     shutil.copytree(CHECKOUT / "src/supportable/packs" / name, folder / "packs" / name)
 shutil.copy(CHECKOUT / "src/supportable/plan/cost_model.yaml", folder / "prices.yaml")
-for name, text in (released.FILES | SETTINGS | PROGRAMS).items():
+for name, text in (released.FILES | SETTINGS | PROGRAMS | TERMS).items():
     (folder / name).write_text(text.lstrip())
 (folder / "lines").write_text(json.dumps(lines + [line.split() for line in MORE.strip().splitlines()]))
 environment = {**os.environ, "SUPPORTABLE_PERSON": "support"}
@@ -177,6 +196,11 @@ for name, (_, shown, _) in zip(("mail-1", "mail-2"), results[-2:], strict=True):
 failed = Advisor().check(read_evidence([folder / DEPLOYMENTS[0]]), **DAYS).answer.findings[0].rule
 waiver = {**WAIVER, "clause": failed, "issuer": "red-hat", "until": "2027-06-30+01:00", "clause_digest": rules[failed].digest}
 (folder / "waivers.yaml").write_text(f"waivers:\n  - {json.dumps(waiver)}\n")
+life_cycle = "endoflife-mssqlserver.within-life-cycle"
+waiver |= {"clause": life_cycle, "issuer": "microsoft", "clause_digest": rules[life_cycle].digest, "deployments": ["letter"]}
+(folder / "fleet-waivers.yaml").write_text(f"waivers:\n  - {json.dumps(waiver)}\n")
+normalise = ["fleet", "normalise", "terms.csv", "fleet-waivers.yaml", "-o", "terms.parquet"]
+subprocess.run([sys.executable, "-m", "supportable", *normalise], cwd=folder, check=True)
 
 machines = Path(tempfile.mkdtemp())
 first, second = mock_cluster("sap-hana", machines)
@@ -228,7 +252,11 @@ with Console(folder / "data") as console:
     for problem in sorted(problems):
         risk = {"problem": problem, "reason": "replaced in June", "ticket": "CHG-1", "until": "2027-06-30"}
         console.api.post("/risks", json=risk).raise_for_status()
-    paths = [*(f"/deployments/{name}/readings" for name in ("files", "waived", "asked")), "/fleets", "/fleets/inventory"]
+    console.api.post("/deployments", data={"name": "terms"}, files={"files": ("terms.yaml", TERMS["terms.yaml"])}).raise_for_status()
+    purchase = {"what": "Tomcat 8.5", "provider": "Acme", "until": "2027-09-30"}
+    console.pages.post(f"{edited}/paid-support", data=purchase).raise_for_status()
+    console.ready("/systems.csv")
+    paths = [*(f"/deployments/{name}/readings" for name in ("files", "waived", "asked", "terms")), "/fleets", "/fleets/inventory"]
     paths += ["/deployments/reported/readings", "/deployments/reported/nodes", "/risks", f"{edited}/readings"]
     replies = {path: console.api.get(path).raise_for_status().json() for path in paths}
 (HERE / "console-replies.json").write_text(json.dumps(replies, indent=1) + "\n")

@@ -43,6 +43,7 @@ def stored(path):
         ("65e2464f", 4, (4, 1, 1)),
         ("994306c1", 4, (4, 1, 1)),
         ("82cdc4359", 4, (5, 2, 1)),
+        ("a40c6c9e8", 5, (6, 2, 1)),
     ],
 )
 def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts):
@@ -71,6 +72,7 @@ def test_the_backup_is_migrated_with_every_row(tmp_path, commit, version, counts
         ("65e2464f", 9),
         ("994306c1", 9),
         ("82cdc4359", 12),
+        ("a40c6c9e8", 13),
     ],
 )
 def test_the_database_is_judged_at_the_start_and_again_when_a_date_passes(tmp_path, commit, count):
@@ -116,6 +118,19 @@ def test_edits_of_a_rows_programs_outlast_the_next_step(tmp_path):
 
     assert facts["workload"]["release"] == "postgresql-12"
     assert sorted(program["name"] for program in facts["programs"]) == ["SQL Server 2022", "Tomcat 8.5"]
+
+
+@pytest.mark.system("starts a console")
+def test_paid_support_that_was_uploaded_or_typed_is_restored(tmp_path):
+    folder = Folder(tmp_path / "data")
+    restore_backup(HERE / "a40c6c9e8" / "console.zip", folder)
+
+    with Console(folder.path, before=REUSE_WORKERS) as console:
+        console.ready("/systems.csv")
+        facts = {name: json.dumps(console.api.get(f"/deployments/{name}").json()["facts"]) for name in ("terms", "shop")}
+
+    assert all(term in facts["terms"] for term in ("2027-06-30", "2027-12-31", "2027-05-31", "RISK-114"))
+    assert "2027-09-30" in facts["shop"]
 
 
 def test_changing_a_pack_changes_the_policy_digest(tmp_path):

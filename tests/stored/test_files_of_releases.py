@@ -18,7 +18,7 @@ from supportable.policy.folders.updates import is_signed, updated_packs
 
 COMMITS = (
     *("6a6ff35", "38bc4d2b", "a02f2cf6", "6cdb5850", "cc02afd8", "0c9d3b25"),
-    *("6d637e06", "75946d48", "32a89f70", "65e2464f", "994306c1", "82cdc4359"),
+    *("6d637e06", "75946d48", "32a89f70", "65e2464f", "994306c1", "82cdc4359", "a40c6c9e8"),
 )
 EARLIER = pytest.mark.system("`make test` runs only the last release")
 RELEASES = [*(pytest.param(commit, marks=EARLIER) for commit in COMMITS[:-1]), COMMITS[-1]]
@@ -28,6 +28,7 @@ SINCE_A02F2CF6 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("a02f2cf
 """For what earlier commits did not record."""
 SINCE_32A89F70 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("32a89f70") :], indirect=True)
 SINCE_82CDC4359 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("82cdc4359") :], indirect=True)
+SINCE_A40C6C9E8 = pytest.mark.parametrize("made", RELEASES[COMMITS.index("a40c6c9e8") :], indirect=True)
 FACTS_BESIDE = {
     ("cluster.rolling_upgrade", "operating-system-and-workload"): {
         "nodes": [
@@ -238,6 +239,28 @@ def test_a_normalised_inventory_keeps_its_programs(run, tmp_path):
 
     assert stored == fresh
     assert {row["key"]: row["group"] for row in map(json.loads, stored)} == {"shop": "act-now", "wiki": "act-now", "mail": "unknown"}
+
+
+@SINCE_A40C6C9E8
+@without_verdicts()
+def test_a_deployment_file_keeps_its_terms(run):
+    answer = json.loads(run("check", "terms.yaml", *DAYS, "--format", "json"))["answer"]
+
+    assert {row["paid"]["until"] for row in answer["stack"] if row.get("paid")} == {"2027-06-30", "2027-12-31"}
+    assert run("check", "terms.yaml", *DAYS, "--fail-on", "act-now", "--accept-risks").count("RISK-114") == 1
+
+
+@SINCE_A40C6C9E8
+@pytest.mark.system("judges two fleets")
+def test_a_normalised_inventory_keeps_its_terms_and_waivers(run, tmp_path):
+    run("fleet", "check", "terms.parquet", "--answers", "stored.jsonl", *DAYS)
+    run("fleet", "check", "terms.csv", "fleet-waivers.yaml", "--answers", "fresh.jsonl", *DAYS)
+    stored, fresh = ((tmp_path / name).read_text("utf-8").splitlines() for name in ("stored.jsonl", "fresh.jsonl"))
+
+    assert stored == fresh
+    results = {row["key"]: (row["group"], row["until"]) for row in map(json.loads, stored)}
+    assert results == {"paid": ("fine", "2027-06-30"), "risk": ("act-now", None), "letter": ("fine", "2027-06-30")}
+    assert "RISK-114" in run("fleet", "check", "terms.parquet", *DAYS)
 
 
 @pytest.mark.parametrize("name", ["mail-1", "mail-2"])
