@@ -144,9 +144,11 @@ class _ConditionEditor:
         if isinstance(condition, Every) is desired:
             # Likewise, to make `Every` true or `Some` false, all these items must change.
             to_edit = to_edit[:1]
+        neutral = TRUE if isinstance(condition, Every) else FALSE
         for item in to_edit:
             for step in self.steps(condition.part, desired, item, negated):
-                yield step._replace(condition=_replace_item_test(condition, step.condition))
+                is_nothing_left_to_ask = step.condition == Always(neutral)
+                yield step if is_nothing_left_to_ask else step._replace(condition=condition._replace(part=step.condition))
 
 
 def _make_step(kind: str, distance: int, before: Condition, after: Condition, negated: bool) -> RewordingStep:
@@ -169,9 +171,3 @@ def _replace_part(condition: All | Any, number: int, part: Condition) -> Conditi
     kept = () if part == Always(neutral) else (part,)
     parts = (*condition.parts[:number], *kept, *condition.parts[number + 1 :])
     return type(condition)(parts) if parts else Always(neutral)
-
-
-def _replace_item_test(condition: Every | Some, part: Condition) -> Condition:
-    """Replace what is asked of each item, and simplify the condition if nothing is left to ask."""
-    neutral = TRUE if isinstance(condition, Every) else FALSE
-    return part if part == Always(neutral) else condition._replace(part=part)

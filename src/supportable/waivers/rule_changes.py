@@ -178,6 +178,7 @@ class _VendorSearch:
 
     def _judge(self, changes: Sequence[RuleChange], waived: Sequence[str]) -> list[tuple[Pack, Outcomes]]:
         """Evaluate the packs with changes applied and clauses waived. Results for unmodified packs are cached."""
+        waived_ids = set(waived)
         results = []
         for number, pack in enumerate(apply_rule_changes(self.packs, changes)):
             if pack is self.packs[number]:
@@ -186,7 +187,9 @@ class _VendorSearch:
                 outcomes = self._unedited_outcomes[number]
             else:
                 outcomes, _ = judge_by_reference(pack, self.deployment)
-            with_waivers = _waive_clauses(pack, waived)
+            best = pack.tiers[0].id
+            clauses = tuple(clause._replace(caps=best) if clause.id in waived_ids else clause for clause in pack.clauses)
+            with_waivers = pack._replace(clauses=clauses)
             # Waiving a clause changes its cap but not its outcome.
             results.append((with_waivers, rank_outcomes(with_waivers, outcomes.outcomes, outcomes.applies)))
         return results
@@ -260,9 +263,3 @@ def _apply_change(pack: Pack, change: RuleChange) -> Pack:
         clauses.append(clause._replace(applies=All((own_scopes[clause.id], *prevailing)) if prevailing else own_scopes[clause.id]))
     tables = {table.id: table for table in change.tables}
     return pack._replace(clauses=tuple(clauses), matrices=tuple(tables.get(matrix.id, matrix) for matrix in pack.matrices))
-
-
-def _waive_clauses(pack: Pack, clauses: Iterable[str]) -> Pack:
-    waived_ids = set(clauses)
-    best = pack.tiers[0].id
-    return pack._replace(clauses=tuple(clause._replace(caps=best) if clause.id in waived_ids else clause for clause in pack.clauses))

@@ -143,8 +143,10 @@ def _choose_tone(row: StackRow) -> str:
 def _describe_status(row: StackRow, answer: Answer) -> str:
     if _depends_on_version(row):
         return "version not given"
+    if row.is_only_mentioned and row.ended:
+        return f"only mentioned; ended {day_in_words(row.ended)}"
     if row.is_only_mentioned:
-        return _describe_mention(row)
+        return f"only mentioned; ends {day_in_words(row.until)}" if row.until else "only mentioned"
     if row.status is RowStatus.NOT_CHECKED and row.program and not row.vendor:
         return "in-house: needs no date" if row.is_in_house else "not checked: no dates here"
     if row.status is RowStatus.NOT_CHECKED:
@@ -157,12 +159,6 @@ def _describe_status(row: StackRow, answer: Answer) -> str:
     label = label_of(row.status, problems).lower()
     is_a_grade = any(problem.basis is Basis.GRADE and problem.status == LIMITED for problem in problems)
     return f"{label} until {day_in_words(row.until)}" if row.until and is_a_grade else label
-
-
-def _describe_mention(row: StackRow) -> str:
-    if row.ended:
-        return f"only mentioned; ended {day_in_words(row.ended)}"
-    return f"only mentioned; ends {day_in_words(row.until)}" if row.until else "only mentioned"
 
 
 def _describe_support(row: StackRow, answer: Answer) -> str:

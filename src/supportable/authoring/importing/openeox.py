@@ -86,9 +86,11 @@ def _check_order(tree: YamlMapping, problems: Problems) -> bool:
     """Check that the end of life is a document's latest timestamp, and general availability its earliest. Return whether they are."""
     moments = {}
     for key in _KEYS:
-        moment = _parse_moment(tree.get(key))
-        if moment is not None and key != "last_updated":
-            moments[key] = moment
+        node = tree.get(key)
+        timestamp = _MOMENT.fullmatch(node.text) if isinstance(node, YamlScalar) else None
+        if timestamp and is_date(timestamp[1]) and key != "last_updated":
+            # It is parsed so that different time zones can be compared.
+            moments[key] = datetime.fromisoformat(timestamp[0])
     required_order = []
     if "end_of_life" in moments:
         required_order += [(key, "end_of_life") for key in moments]
@@ -98,12 +100,6 @@ def _check_order(tree: YamlMapping, problems: Problems) -> bool:
     for first, last in out_of_order:
         problems.add(f"`{first}` is later than `{last}`", tree.place, "the standard requires the reverse order; contact the publisher")
     return not out_of_order
-
-
-def _parse_moment(node: YamlNode | None) -> datetime | None:
-    """Parse a timestamp, so that different time zones can be compared."""
-    timestamp = _MOMENT.fullmatch(node.text) if isinstance(node, YamlScalar) else None
-    return datetime.fromisoformat(timestamp[0]) if timestamp and is_date(timestamp[1]) else None
 
 
 def _read_day(tree: YamlMapping, key: str, problems: Problems) -> str | None:

@@ -27,12 +27,14 @@ def render(report: freshness.Freshness, width: int) -> str:
     oldest_first = sorted((clone for clone in report.clones if clone.day), key=lambda clone: clone.day)
     clone_ages = [f"{clone.day} {clone.repository} ({counted(clone.documents, 'document')})" for clone in oldest_first]
     manual_checks = [f"{manual.read_on} {manual.document} {manual.address}" for manual in report.manual_documents]
+    # These lines are not wrapped, so that they can be pasted.
+    commands = [f"  {_clone_command(clone, report.sources)}" for clone in report.clones if not clone.day]
     sections += [
         _section("Quotations that are not in their document:", misquoted, width),
         _section("Changed only in passages that do not speak of support:", _harmless_changes(documents), width),
         _section("Not compared:", _reasons_not_compared(report), width),
         _section("Clones, oldest first. Changes after these dates are not visible:", clone_ages, width),
-        _clone_commands(report),
+        [f"Create these clones, then run again with `--sources {report.sources}`:", *commands] if commands else [],
         _section("Not in a repository; check these by hand. Least recently read first:", manual_checks, width),
     ]
     return "\n\n".join("\n".join(lines) for lines in sections if lines) + "\n"
@@ -78,12 +80,6 @@ def _reasons_not_compared(report: freshness.Freshness) -> list[str]:
 
 def _clone_command(clone: freshness.Clone, sources: str) -> str:
     return shlex.join(["git", "clone", f"https://github.com/{clone.repository}", f"{sources}/{clone.repository}"])
-
-
-def _clone_commands(report: freshness.Freshness) -> list[str]:
-    """These lines are not wrapped, so that they can be pasted."""
-    commands = [f"  {_clone_command(clone, report.sources)}" for clone in report.clones if not clone.day]
-    return [f"Create these clones, then run again with `--sources {report.sources}`:", *commands] if commands else []
 
 
 def _changed_document_lines(document: freshness.DocumentComparison, width: int) -> Iterator[str]:

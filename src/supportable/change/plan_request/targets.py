@@ -68,7 +68,8 @@ def split_targets(text: str, today: str, *, needs_wish: bool = True) -> Requeste
     target: LevelValues = {}
     candidates = []
     for part, releases in _group_releases(not_former, text):
-        wanted = _list_wanted(releases, text, needs_wish)
+        successors = [release for release in releases if any(_replaces(release, other, text, needs_wish) for other in releases)]
+        wanted = [release for release in successors if not _may_run_today(release, successors, text)]
         present = [release for release in releases if release not in wanted]
         if wanted and present:
             chosen = _choose_target(wanted, text)
@@ -93,12 +94,6 @@ def _group_releases(named_releases: Sequence[NamedRelease], text: str) -> Iterat
             yield from ((part, [release for release in releases if release.product == product]) for product in products)
         else:
             yield part, releases
-
-
-def _list_wanted(releases: Sequence[NamedRelease], text: str, needs_wish: bool) -> list[NamedRelease]:
-    """Return those of one part's releases that the text may ask for."""
-    successors = [release for release in releases if any(_replaces(release, other, text, needs_wish) for other in releases)]
-    return [release for release in successors if not _may_run_today(release, successors, text)]
 
 
 def _replaces(new: NamedRelease, old: NamedRelease, text: str, needs_wish: bool) -> bool:

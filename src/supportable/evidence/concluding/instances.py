@@ -57,7 +57,10 @@ def split_instances(records: EvidenceRecords, current: EvidenceRecords) -> dict[
     marked = [entry for entry in _list_marked(current) if entry.instance != UNCLUSTERED]
     files = {entry.source.file for entry in marked}
     has_several_in_a_file = len({(entry.source.file, entry.instance) for entry in marked}) > len(files)
-    setups = _list_incompatible_setups(records, files)
+    # The topologies (failover cluster instance, availability group) that each file is set up for, unless one fits all files.
+    setups = {file: setup for file, setup in list_setups(records).items() if file in files}
+    if setups and set.intersection(*setups.values()):
+        setups = {}
     # The replicas of one availability group may have another name on each node, so different names alone are no reason.
     if not (logs or setups or has_several_in_a_file):
         return {}
@@ -75,12 +78,6 @@ def split_instances(records: EvidenceRecords, current: EvidenceRecords) -> dict[
 
 def _list_marked(records: EvidenceRecords) -> list[Observation]:
     return [entry for entry in records.of(Observation) if entry.instance]
-
-
-def _list_incompatible_setups(records: EvidenceRecords, files: Collection[str]) -> dict[str, set[str]]:
-    """Return the topologies (failover cluster instance, availability group) that each file is set up for, unless one fits all files."""
-    setups = {file: setup for file, setup in list_setups(records).items() if file in files}
-    return {} if not setups or set.intersection(*setups.values()) else setups
 
 
 def _list_values(marked: Sequence[Observation], setups: Mapping[str, set[str]]) -> dict[str, set[tuple[str, object]]]:

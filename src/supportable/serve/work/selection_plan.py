@@ -96,11 +96,6 @@ def plan_members(members: Sequence[SelectedSystem], question: PolicyQuery) -> Se
     return SelectionPlans(configurations, groups, planning.until)
 
 
-def _pack_plans(plans: SelectionPlans, members: Sequence[SelectedSystem]) -> bytes:
-    ids = [[member.system.id for member in group] for group in plans.groups]
-    return zlib.compress(pickle.dumps((_digest_facts(members), plans.configurations, ids, plans.until)))
-
-
 def unpack_plans(packed: bytes, members: Sequence[SelectedSystem]) -> SelectionPlans | None:
     """Return the plans of a page, or `None` if the systems or their facts have changed since those were made."""
     digest, configurations, ids, until = pickle.loads(zlib.decompress(packed))  # noqa: S301 - written by our own process
@@ -139,7 +134,9 @@ def plan_selection(address: Path | str, system_filter: Selection, question: Poli
         store_sets(database, {set_id(ids): ids for ids in id_lists})
         database.commit()
     page = {**_summarise(plans.configurations, work, plans.until, standing), **_describe_sections(work, members_by_line)}
-    return json.dumps(page), _pack_plans(plans, members)
+    ids_by_group = [[member.system.id for member in group] for group in plans.groups]
+    packed_plans = zlib.compress(pickle.dumps((_digest_facts(members), plans.configurations, ids_by_group, plans.until)))
+    return json.dumps(page), packed_plans
 
 
 def load_members(address: Path | str, system_filter: Selection) -> list[SelectedSystem]:
