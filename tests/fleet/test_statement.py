@@ -1,5 +1,6 @@
 """The statement has every system and product, and the budget every planned change."""
 
+import json
 import re
 
 import openpyxl
@@ -286,7 +287,7 @@ ha,h2,RHEL 7.9,Pacemaker,RHEL ELS until 2027-06-30
     judging.check_fleet(ask(tmp_path, text), None, quiet, CACHE, answers=tmp_path / "a.xlsx")
 
     _, *rows = openpyxl.load_workbook(tmp_path / "a.xlsx")["Statement"].values
-    assert [row[3] for row in rows if "Extended Life Cycle Support" in (row[5] or "")] == ["RHEL 7"]
+    assert [row[3] for row in rows if "Extended Life Cycle Support" in (row[5] or "")] == ["RHEL 7 on h2"]
 
 
 def test_on_paper_the_pages_have_numbers_and_a_step_comes_before_its_checks(tmp_path):
@@ -313,15 +314,14 @@ files,fs2,Windows Server 2019,VMware
 
     _, *rows = openpyxl.load_workbook(tmp_path / "a.xlsx")["Statement"].values
     assert sorted((row[-1], row[3]) for row in rows if row[3]) == [
-        ("<i>1, fs2", "Windows Server 2016"),
-        ("<i>1, fs2", "Windows Server 2019"),
+        ("<i>1, fs2", "Windows Server 2016 on <i>1"),
+        ("<i>1, fs2", "Windows Server 2019 on fs2"),
         ("app1", "RHEL 9"),
         ("app1", "VMware vSphere 8.0"),
         ("esx1", "VMware ESXi"),
         ("kvm1", "RHEL 9"),
         ("vcsa", "VMware vCenter Server 8.0"),
     ]
-    assert {row[5] for row in rows if row[1] == "files" and row[3]} == {"On 1 of its machines."}
     assert "&lt;i&gt;1, fs2" in judging.render(found, "html", 80).partition('id="statement"')[2]
 
 
@@ -347,3 +347,36 @@ def test_no_page_opens_with_advice_on_the_mapping(tmp_path):
 def test_a_forecast_into_the_past_is_refused(tmp_path):
     with pytest.raises(UsageError, match="2026-01-01, which is before"):
         over_time.forecast_fleet(ask(tmp_path), "2026-01-01", quiet, CACHE)
+
+
+UNEQUAL_NODES = """Server,Cluster,OS,Software,Extended support
+w1,web,Ubuntu 22.04,nginx 1.18 (distribution's package),
+w2,web,Ubuntu 24.04,nginx 1.24 (distribution's package),
+a1,first,Windows Server 2016,,
+a2,first,Windows Server 2019,,
+b1,second,Windows Server 2019,,
+b2,second,Windows Server 2016,,
+x1,mail,Windows Server 2019,Exchange Server SE; SQL Server 2016 SP3,SQL Server 2016 ESU until 2027-07-13
+x2,mail,Windows Server 2019,Exchange Server SE,
+"""
+
+
+def test_each_server_of_a_mixed_cluster_is_named_with_its_own_products(command, tmp_path):
+    (tmp_path / "mixed.csv").write_text(UNEQUAL_NODES)
+
+    def run(*words):
+        return command("fleet", *words, "--as-of", "2027-01-08", "--known", "2027-01-08", cwd=tmp_path).stdout
+
+    systems = json.loads(run("check", "mixed.csv", "--format", "json", "--answers", "answers.xlsx"))["answers"]["each"]
+    for system in systems:
+        assert system["group"] == json.loads(run("explain", "mixed.csv", system["key"], "--format", "json"))["answer"]["group"] != "act-now"
+    header, *rows = openpyxl.load_workbook(tmp_path / "answers.xlsx")["Statement"].values
+    days = {row[header.index("Product")]: str(row[header.index("Last day")])[:10] for row in rows}
+    assert {product: day for product, day in days.items() if product.startswith(("nginx", "Windows Server 2016"))} == {
+        "nginx 1.18 on w1": "2027-06-01",
+        "nginx 1.24 on w2": "2029-05-31",
+        "Windows Server 2016 on a1": "2027-01-12",
+        "Windows Server 2016 on b2": "2027-01-12",
+    }
+    run("plan", "mixed.csv", "-o", "plan.xlsx")
+    assert "nginx 1.24" not in [row[3] for row in openpyxl.load_workbook(tmp_path / "plan.xlsx")["Budget"].values]

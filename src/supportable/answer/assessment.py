@@ -4,7 +4,7 @@ There are three steps: `normalise` completes the facts, `evaluate` runs the rule
 missing facts. "Programs" are the software on the system besides its main application; each is judged separately.
 """
 
-from collections.abc import Hashable
+from collections.abc import Collection, Hashable
 from functools import cached_property, partial
 from typing import TYPE_CHECKING
 
@@ -26,6 +26,7 @@ from supportable.answer.steps.normalise import Normalised, normalise
 from supportable.answer.steps.statuses import ProductStatuses, decide_statuses
 from supportable.facts.deployment import Deployment
 from supportable.facts.field_names import OS_RELEASE, ROLLING_UPGRADE, WORKLOAD_RELEASE
+from supportable.names import name_of
 
 if TYPE_CHECKING:
     from supportable.answer.programs.dated import DatedProgram
@@ -147,8 +148,12 @@ class RuleEvaluation:
         """The coming end of the main application, if it is a distribution's package. `end_dates` then lacks the vendor's."""
         return self.dated_programs[0].end_dates if self.normalised.main_package else ()
 
-    def _find_system_end(self) -> EndDate | None:
-        return next((end for end in self.end_dates if end.field == OS_RELEASE and end.kind is not EndKind.RULE), None)
+    def _find_system_end(self, nodes: Collection[str]) -> EndDate | None:
+        """Return the first end of the operating system of these nodes, or else of any."""
+        ends = [end for end in self.end_dates if end.field == OS_RELEASE and end.kind is not EndKind.RULE]
+        releases = [node.values.get(OS_RELEASE) for node in self.stated.nodes if node.name in nodes]
+        names = {name_of(OS_RELEASE, release) for release in releases if release}
+        return next((end for end in ends if end.product in names), ends[0] if ends else None)
 
     @cached_property
     def programs(self) -> tuple[JudgedProgram, ...]:

@@ -50,7 +50,8 @@ def read_examples() -> dict[str, dict[str, str]]:
     # Imported here for the same reason as in `overview`.
     import yaml
 
-    examples: dict[str, dict[str, str]] = yaml.safe_load(Path(__file__).with_name("examples.yaml").read_text(encoding="utf-8"))
+    file = Path(__file__).parents[1] / "packs" / "help-examples.yaml"  # They name products.
+    examples: dict[str, dict[str, str]] = yaml.safe_load(file.read_text(encoding="utf-8"))
     return examples
 
 

@@ -276,11 +276,11 @@ def fleet_actions(
 
 def _list_first_tasks(planning: Planning, deployment: Deployment, answer: Answer) -> list[FirstTask]:
     """Return the system's own first task, and those for its hosts."""
-    from supportable.fleet.engines.configurations import reorder_items
+    from supportable.fleet.engines.configurations import number_items
     from supportable.fleet.planning.configuration_plans import plan_configuration
 
-    listings = {name: reorder_items(listing, name, list(range(len(listing.items)))) for name, listing in deployment.listings.items()}
-    work = plan_configuration(planning, deployment._replace(listings=listings), answer).work
+    orders = {name: range(len(listing.items)) for name, listing in deployment.listings.items()}
+    work = plan_configuration(planning, number_items(deployment, orders), answer).work
     own_tasks = [task for task in work if task.hosts is None]
     on_hosts = [task for task in work if task.hosts]
     return [_describe_task(task, answer) for task in own_tasks[:1] + on_hosts]

@@ -21,8 +21,9 @@ from supportable.answer.groups import SOON_DAYS, is_soon
 from supportable.answer.output.stack_words import KEEP_UPDATING, describe_row_briefly, product_on_nodes
 from supportable.answer.stack_row import Layer, PaidSupport, RowStatus, StackRow
 from supportable.answer.status import NOT_SUPPORTED
+from supportable.facts.item_names import is_placeholder_name
 from supportable.formatting.numbers import many, number
-from supportable.formatting.words import capitalised, day_in_words
+from supportable.formatting.words import capitalised, day_in_words, joined
 from supportable.report.system_rows import write_headline
 
 YEAR_DAYS = 365
@@ -48,6 +49,8 @@ class ListedSystem(NamedTuple):
     """The entries of the programs that the answer says nothing about."""
     cores: Mapping[str, int | None] = {}
     """The cores of each of its machines, by its name or placeholder. `None` is unknown."""
+    own_names: Mapping[str, str] = {}
+    """The name of each machine, by the placeholder that it has in an answer that several systems share."""
 
     @property
     def members(self) -> Sequence[str]:
@@ -92,6 +95,8 @@ class StatementEntry(NamedTuple):
     problem: str = ""
     skipped_end: str | None = None
     """What the headline calls it, if it has ended and only the mapping keeps that from counting."""
+    unnamed_nodes: tuple[str, ...] = ()
+    """The placeholders of the nodes that have the product, unless all have it or `product` names them."""
 
 
 class StatementRow(NamedTuple):
@@ -113,9 +118,16 @@ def list_statement(systems: Iterable[ListedSystem]) -> list[StatementRow]:
     for system in systems:
         if id(system.answer) not in entries_by_answer:
             entries_by_answer[id(system.answer)] = list_entries(system.answer)
-        rows += [StatementRow(system, entry) for entry in (*entries_by_answer[id(system.answer)], *system.unchecked)]
+        rows += [StatementRow(system, _name_nodes(entry, system)) for entry in (*entries_by_answer[id(system.answer)], *system.unchecked)]
     section_order = {section: place for place, section in enumerate(Section)}
     return sorted(rows, key=lambda row: (section_order[row.entry.section], row.entry.day, row.entry.product.casefold(), row.system.name))
+
+
+def _name_nodes(entry: StatementEntry, system: ListedSystem) -> StatementEntry:
+    names = [system.own_names.get(node, "") for node in entry.unnamed_nodes]
+    if not all(names):
+        return entry._replace(note=f"On {number(len(names))} of its machines. {entry.note}".strip())
+    return entry._replace(product=f"{entry.product} on {joined(names)}") if names else entry
 
 
 def count_first_ends(answers: Iterable[tuple[Answer, int]]) -> Counter[Section]:
@@ -180,7 +192,8 @@ def list_entries(answer: Answer) -> list[StatementEntry]:
     rows = [row for row in answer.stack if not _repeats_dates(row, answer.stack)]
     # A host that runs nothing else keeps the row of its hypervisor.
     rows = [row for row in rows if not _is_bare_platform(row)] or rows
-    entries = [make_entry(row, answer) for row in rows]
+    # Systems that share an answer have no names in it.
+    entries = [make_entry(row, answer)._replace(unnamed_nodes=tuple(filter(is_placeholder_name, row.nodes or ()))) for row in rows]
     shown_problems = {entry.problem for entry in entries}
     for problem in answer.shown_problems:
         if problem.text not in shown_problems:
@@ -226,8 +239,6 @@ def make_entry(row: StackRow, answer: Answer) -> StatementEntry:
     paid_clauses = {clause for other in answer.stack if other.paid for clause in other.clauses}
     checks = [check for check in answer.other_checks if check.by_waiver or check.clause not in paid_clauses]
     notes = [check.text for check in checks if check.clause in row.clauses]
-    if row.nodes and product == row.product:  # Systems that share an answer have no names in it.
-        notes.append(f"On {number(len(row.nodes))} of its machines.")
     if row.paid:
         notes += _describe_purchase(row.paid, answer.as_of)
     if row.has_ended:

@@ -43,7 +43,7 @@ _HOW_TO_STATE_ORIGIN = (
     "Write `(distribution's package)` or `(vendor's package)` after its name, or state `nodes.os.distribution_packages` for the machine."
 )
 
-type FindEnd = Callable[[], EndDate | None]
+type FindEnd = Callable[[Sequence[str]], EndDate | None]
 
 
 class DatedProgram(JudgedProgram):
@@ -102,7 +102,7 @@ class DatedProgram(JudgedProgram):
         """Its end of support, if that is announced and lies ahead."""
         release, contract = self.support.release, self._contract
         end = EndDate(self.end.last_day or "", EndKind.LIFE_CYCLE, self._rule, describe_release_end(release), self.field, release)
-        if self.end.day is NoDay.WITH_OS and (system_end := self._find_system_end()):
+        if self.end.day is NoDay.WITH_OS and (system_end := self._find_system_end(self.nodes or ())):
             end = end._replace(day=system_end.day, bought=system_end.bought)
         if contract and (self.has_ended or "" < end.day < contract.until):
             offer = f"your contract with {contract.provider}"

@@ -73,7 +73,7 @@ def _judge_by_table(mention: Program, system: RuleEvaluation, as_of: str) -> Ite
     """Judge a program of the table as if it ran. The operating system's own row shows the end of a package that lasts as long."""
     row = _make_row(mention)
     as_running = sort_programs([mention._replace(presence=Presence.RUNNING)], system.stated, as_of)
-    dated = judge_dated_programs(as_running.dated, system.stated, find_system_end=lambda: None)
+    dated = judge_dated_programs(as_running.dated, system.stated, find_system_end=lambda _: None)
     ended = next((program.row for program in dated if program.has_ended), None)
     ending = next((program.row for program in dated if program.row.until and is_soon(program.row.until, as_of)), None)
     if ended:

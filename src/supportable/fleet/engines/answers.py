@@ -30,14 +30,14 @@ from supportable.fleet.engines.row_codes import row_at
 from supportable.fleet.engines.row_digests import RowDigester
 from supportable.fleet.engines.term_sets import RowTerms, digest_terms, find_row_terms, list_invalid_waivers
 from supportable.fleet.engines.unchecked_entries import UncheckedEntries
-from supportable.fleet.inventory.lazy_libraries import numpy, pyarrow
+from supportable.fleet.inventory.lazy_libraries import numpy, pc, pyarrow
 from supportable.fleet.inventory.report import InventoryReport
 from supportable.fleet.rows.answers import TERM_SETS, WAIVERS, Distribute, RowAnswerer, Rows
-from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX, deployment_with_doubts
+from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, deployment_with_doubts, needs_node_names
 from supportable.fleet.rows.terms import TERMS
 from supportable.fleet.rows.unchecked import UNCHECKED, read_unchecked
 from supportable.fleet.statement import FindAccepted, ListedSystem, StatementEntry, count_first_ends, name_skipped_ends
-from supportable.fleet.workbooks.system_names import list_node_values
+from supportable.fleet.workbooks.system_names import list_node_values, order_nodes
 from supportable.formatting.numbers import number
 from supportable.formatting.words import capitalised
 from supportable.policy.engine.compile import Compiled
@@ -117,7 +117,8 @@ class AnswerCollector:
         self._listed_rows: list[Any] = []
         """Tables with the key, label and configuration of every row. Empty if the fleet has more than `keys_max` rows."""
         self._answers: list[Answer] = []
-        self._nodes: list[tuple[list[str | None], list[int | None]]] = []  # The names and cores of each listed row.
+        self._nodes: list[tuple[list[str | None], list[int | None], list[int]]] = []
+        """For each listed row, the names and cores of its nodes, and their positions in the order of their releases."""
         self._unchecked_cells: list[str | None] = []
         """The cell of `UNCHECKED` for each of the `_listed_rows`."""
         self._unchecked_kinds: set[tuple[str | None, int]] = set()
@@ -163,7 +164,7 @@ class AnswerCollector:
         unchecked = batch.column(UNCHECKED).to_pylist() if UNCHECKED in batch.schema.names else [None] * batch.num_rows
         if self._listed_rows:
             self._unchecked_cells += unchecked
-            self._nodes += zip(list_node_values(batch, "name"), list_node_values(batch, CORES), strict=True)
+            self._nodes += zip(list_node_values(batch, "name"), list_node_values(batch, CORES), order_nodes(batch), strict=True)
         if any(unchecked):
             self._unchecked_kinds.update(zip(unchecked, index_of_row.tolist(), strict=True))
         return index_of_row
@@ -284,10 +285,15 @@ class AnswerCollector:
     def list_answered(self) -> Iterator[ListedSystem]:
         """Yield each deployment with its answer and its accepted risks."""
         answers = self.answers()
-        for (key, owner, index), (names, cores), unchecked in zip(self.list_systems(), self._nodes, self._unchecked_cells, strict=False):
+        orders_of_examples: dict[int, list[int]] = {}
+        for (key, owner, index), nodes, unchecked in zip(self.list_systems(), self._nodes, self._unchecked_cells, strict=False):
+            names, cores, order = nodes
+            # The answer numbers the nodes as the first system with these facts has them.
+            pairs = zip(orders_of_examples.setdefault(index, order), order, strict=True)
+            own_names = {placeholder_name(in_answer + 1): names[own] or "" for in_answer, own in pairs}
             machines, entries = list(filter(None, names)), self._list_unchecked(unchecked, index)
             cores_by_name = {name or placeholder_name(place + 1): cores[place] for place, name in enumerate(names)}
-            system = ListedSystem(key, owner or "", answers[index], machines, unchecked=entries, cores=cores_by_name)
+            system = ListedSystem(key, owner or "", answers[index], machines, unchecked=entries, cores=cores_by_name, own_names=own_names)
             yield system._replace(accepted=self._find_accepted(key, system.answer)) if self._find_accepted else system
 
     def _list_unchecked(self, cell: str | None, index: int) -> list[StatementEntry]:
@@ -397,7 +403,11 @@ def _without_names(batch: Any) -> Any:
     if nodes is not None and pyarrow.types.is_struct(nodes.type.value_type):
         facts = {field.name: nodes.values.field(field.name) for field in nodes.type.value_type if field.name != "name"}
         facts = {name: column for name, column in facts.items() if column.null_count < len(column)}
-        items = pyarrow.StructArray.from_arrays([pyarrow.nulls(len(nodes.values)), *facts.values()], ["name", *facts])
+        names = pyarrow.nulls(len(nodes.values))
+        needs_names = numpy.array([needs_node_names(doubts) for doubts in columns[DOUBTS].to_pylist()] if DOUBTS in columns else [])
+        if needs_names.any():
+            names = pc.if_else(needs_names[pc.list_parent_indices(nodes)], nodes.values.field("name"), None)
+        items = pyarrow.StructArray.from_arrays([names, *facts.values()], ["name", *facts])
         columns[NODES] = type(nodes).from_arrays(nodes.offsets, items, mask=nodes.is_null())
     return pyarrow.record_batch(columns)
 

@@ -16,7 +16,7 @@ import numpy as np
 from numpy.typing import NDArray
 
 from supportable.evidence.waiver import Waiver
-from supportable.facts.deployment import Deployment, Listing
+from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source, Value
 from supportable.facts.field_names import NODES
 from supportable.facts.fields import FIELDS
@@ -28,8 +28,9 @@ from supportable.fleet.engines.listings import unpack_items
 from supportable.fleet.engines.patterns import renumber_within_rows
 from supportable.fleet.engines.term_sets import find_row_terms
 from supportable.fleet.planning.configurations import FactCodes
-from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, deployment_with_doubts
+from supportable.fleet.rows.normal_form import DOUBTS, KEY, LABEL_SUFFIX, deployment_with_doubts, needs_node_names
 from supportable.fleet.rows.terms import without_origin
+from supportable.plan.schedule.due_dates import without_node_names
 
 NAMED_MAX = 50_000
 """The number of deployments that the HTML report names. Beyond it, a configuration keeps only examples."""
@@ -94,7 +95,8 @@ class ConfigurationCollector:
             terms: tuple[Term, ...] = ()
             waivers = terms_by_row[index].waivers if index in terms_by_row else ()
             if index in terms_by_row:
-                node_names = [ordered_listings[NODES].names[place] for place in places.get(NODES, ())]
+                renamed = () if needs_node_names(doubts[index]) else places.get(NODES, ())
+                node_names = [ordered_listings[NODES].names[place] for place in renamed]
                 terms = tuple(without_origin(term, node_names) for term in terms_by_row[index].stated)
             listing_parts = [ordered.parts[index] for ordered in ordered_listings.values()]
             texts = f"{doubts[index] or ''}{terms}{waivers}".encode()
@@ -125,11 +127,7 @@ class ConfigurationCollector:
             for field in fields:
                 self._replace_shared_value(field, row.get(listing) or ())
         deployment = deployment_with_doubts(row, Source("inventory"))
-        listings = dict(deployment.listings)
-        for name, order in places.items():
-            if name in listings:
-                listings[name] = reorder_items(deployment.listing(name), name, order.tolist())
-        self.deployments.append(deployment._replace(listings=listings, terms=terms))
+        self.deployments.append(number_items(deployment, places)._replace(terms=terms))
 
     def _replace_shared_value(self, field: str, items: Iterable[dict[str, Any]]) -> None:
         """Replace a value that all items share, such as their domain, with the first equivalent one, so that plans reuse cached states."""
@@ -170,8 +168,12 @@ def _fields_of(listing: str | None, fields: Iterable[str]) -> tuple[str, ...]:
     return tuple(name for name in fields if FIELDS[name].listing == listing)
 
 
-def reorder_items(listing: Listing, name: str, order: list[int]) -> Listing:
-    """Reorder the items of a listing and name them by position, so that no message mentions a particular node."""
-    names = [placeholder_name(index) if name == "nodes" else f"{name} {index}" for index in range(1, len(order) + 1)]
-    items = (listing.items[place]._replace(name=new_name) for place, new_name in zip(order, names, strict=True))
-    return listing._replace(items=tuple(items))
+def number_items(deployment: Deployment, orders: Mapping[str, Iterable[int]]) -> Deployment:
+    """Reorder the items of these listings and name them by position, so that no message mentions a particular node."""
+    listings = dict(deployment.listings)
+    for name in orders.keys() & listings.keys():
+        items = [listings[name].items[place] for place in orders[name]]
+        if name != NODES:
+            items = [item._replace(name=f"{name} {number}") for number, item in enumerate(items, 1)]
+        listings[name] = listings[name]._replace(items=tuple(items))
+    return without_node_names(deployment._replace(listings=listings)) if NODES in orders else deployment._replace(listings=listings)

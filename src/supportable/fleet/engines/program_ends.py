@@ -131,7 +131,7 @@ def _make_deployment(application: Mapping[str, Any], machine: _MachineFacts) -> 
 def _list_dated_ends(datings: list[ProgramDates], deployment: Deployment) -> list[End]:
     ends: list[End] = []
     # A package that lasts as long as its operating system needs no entry beside that system's.
-    for program in judge_dated_programs(datings, deployment, find_system_end=lambda: None):
+    for program in judge_dated_programs(datings, deployment, find_system_end=lambda _: None):
         ends += [Ending(end.day, end.text) for end in program.end_dates]
         ends += [problem._replace(application="", where=()) for problem in program.list_problems()]
     return ends

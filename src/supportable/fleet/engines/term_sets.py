@@ -15,7 +15,7 @@ from supportable.fleet.answered import StatedTerm
 from supportable.fleet.engines.row_digests import digest_value
 from supportable.fleet.inventory.lazy_libraries import numpy
 from supportable.fleet.inventory.waivers import name_unapplied
-from supportable.fleet.rows.normal_form import KEY
+from supportable.fleet.rows.normal_form import DOUBTS, KEY, needs_node_names
 from supportable.fleet.rows.terms import TERMS, read_row_terms, read_row_waivers, without_origin
 from supportable.policy.engine.compile import Compiled
 from supportable.policy.engine.topics import with_all_topics
@@ -57,11 +57,12 @@ def find_row_terms(batch: Any, columns: Collection[str] = ()) -> dict[int, RowTe
     if TERMS not in batch.schema.names:
         return {}
     places = numpy.flatnonzero(batch.column(TERMS).is_valid().to_numpy(zero_copy_only=False))
-    rows = batch.select([name for name in (KEY, TERMS, NODES) if name in batch.schema.names]).take(places).to_pylist()
+    rows = batch.select([name for name in (KEY, TERMS, NODES, DOUBTS) if name in batch.schema.names]).take(places).to_pylist()
     terms_by_row = {}
     for place, row in zip(places.tolist(), rows, strict=True):
         stated, nodes = read_row_terms(row[TERMS]), row.get(NODES) or ()
-        shared = tuple(without_origin(term, [node.get("name") for node in nodes]) for term in stated)
+        replaced_names = [] if needs_node_names(row.get(DOUBTS)) else [node.get("name") for node in nodes]
+        shared = tuple(without_origin(term, replaced_names) for term in stated)
         facts = [{name: node[name] for name in node if name in columns} for node in nodes] if any(term.node for term in stated) else ""
         terms_by_row[place] = RowTerms(row[KEY], stated, shared, str(facts), read_row_waivers(row[TERMS]))
     return terms_by_row

@@ -150,6 +150,11 @@ def list_programs(doubts: str, source: Source = INVENTORY) -> list[Program]:
     return [program._replace(source=source) for program in programs if program]
 
 
+def needs_node_names(doubts: str | None) -> bool:
+    """Whether a row has a program on only some nodes. It finds these by name, so they cannot get placeholders as in other rows."""
+    return any(program.node for program in list_programs(doubts or ""))
+
+
 @partial(per_catalogue, maxsize=1 << 16)
 def _parse_program(mark: str) -> Program | None:
     """Return the program of a mark; `None` if the mark is of another kind."""

@@ -7,7 +7,7 @@ rows), its name ends in `|label`. The first label is the system's owner, which t
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from supportable.facts.field_names import NODES
+from supportable.facts.field_names import HYPERVISOR, HYPERVISOR_VERSION, NODE_FIELD_OF, NODES, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.fleet.inventory.columns.header_roles import guess_roles
 from supportable.fleet.inventory.columns.secret_columns import is_secret_column
 from supportable.fleet.inventory.lazy_libraries import pc, pyarrow
@@ -16,6 +16,8 @@ from supportable.fleet.inventory.rows.normal_form import NormalFleet
 from supportable.fleet.rows.normal_form import KEY, LABEL_SUFFIX
 from supportable.fleet.statement import ListedSystem
 from supportable.redaction.text import redact
+
+NODE_VERSIONS = (OS_RELEASE, OS_MINOR_RELEASE, "nodes.os.service_pack", HYPERVISOR, HYPERVISOR_VERSION, *NODE_FIELD_OF.values())
 
 
 class NameCollector:
@@ -75,6 +77,13 @@ def _list_texts(column: Any) -> list[str]:
 def list_machines(batch: Any) -> list[list[str]]:
     """Return the names of the nodes of each system in a batch."""
     return [list(filter(None, names)) for names in list_node_values(batch, "name")]
+
+
+def order_nodes(batch: Any) -> list[list[int]]:
+    """Return the positions of each system's nodes, sorted by their releases. That pairs the nodes of two systems with the same facts."""
+    by_system = zip(*(list_node_values(batch, field) for field in NODE_VERSIONS), strict=True)
+    versions_by_system = ([str(versions) for versions in zip(*fields, strict=True)] for fields in by_system)
+    return [sorted(range(len(versions)), key=versions.__getitem__) for versions in versions_by_system]
 
 
 def list_node_values(batch: Any, field: str) -> list[list[Any]]:

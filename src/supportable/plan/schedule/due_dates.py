@@ -118,4 +118,6 @@ def _describe_ending_update(clause: Clause, pack: Pack, deployment: Deployment) 
 
 def without_node_names(deployment: Deployment) -> Deployment:
     """Return the deployment with placeholder node names, which sentences omit, so that several deployments can share a plan."""
+    if any(program.node for program in deployment.programs):
+        return deployment  # Such a program finds its node by name.
     return deployment.with_nodes(node._replace(name=placeholder_name(number)) for number, node in enumerate(deployment.nodes, 1))

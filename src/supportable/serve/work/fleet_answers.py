@@ -34,7 +34,8 @@ from supportable.serve.storage.answers import JudgedSystem, StoreOptions, store_
 from supportable.serve.storage.database import open_database
 from supportable.serve.storage.fleet_secrets import hide_keys
 from supportable.serve.storage.summaries import find_due_of_routes, list_due_days, summary_of
-from supportable.serve.work.fleet_tasks import report_progress, write_fleet_files
+from supportable.serve.work.fleet_tasks import write_fleet_files
+from supportable.serve.work.worker import report_progress
 
 _ROWS_AT_ONCE = 1_000
 

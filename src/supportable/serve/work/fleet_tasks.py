@@ -36,7 +36,6 @@ from supportable.fleet.inventory.secret_removal import remove_secrets
 from supportable.fleet.inventory.stored_notes import NO_MAPPING
 from supportable.fleet.rows.normal_form import KEY
 from supportable.fleet.workbooks.system_names import list_machines
-from supportable.formatting.numbers import many
 from supportable.policy.question import PolicyQuery
 from supportable.serve.storage import names, saved_fleets, selection
 from supportable.serve.storage.acceptances import AcceptedRisks
@@ -45,7 +44,7 @@ from supportable.serve.storage.fleet_secrets import load_pseudonym_key
 from supportable.serve.storage.selection import Selection
 from supportable.serve.storage.sources import StoredFleet
 from supportable.serve.storage.summaries import ACTION_STATUSES
-from supportable.serve.work.worker import PROGRESS
+from supportable.serve.work.worker import report_progress
 
 MAPPING = "mapping.yaml"
 SAMPLES = 3
@@ -249,8 +248,3 @@ def write_fleet_files(fleet: StoredFleet, question: PolicyQuery, uploads: Mappin
         alone=False,
         pseudonym_key=key,
     )
-
-
-def report_progress(so_far: int | str) -> None:
-    """Report to the server how many systems were read, or what the worker is doing."""
-    Path(PROGRESS).write_text(so_far if isinstance(so_far, str) else f"{many(so_far, 'system')} read", encoding="utf-8")

@@ -4,7 +4,7 @@ A stored answer is only a summary, so the systems are judged again. The writers 
 """
 
 import json
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 from pathlib import Path
 
@@ -38,8 +38,8 @@ from supportable.serve.storage.answers import NO_OWNER
 from supportable.serve.storage.database import Database, open_database
 from supportable.serve.storage.selection import AnsweredSystem, Selection
 from supportable.serve.storage.summaries import summarise_problem
-from supportable.serve.work.fleet_tasks import report_progress
 from supportable.serve.work.selection_plan import SelectedSystem, load_members, plan_members, unpack_plans
+from supportable.serve.work.worker import report_progress
 
 
 def write_selection(
@@ -85,7 +85,7 @@ def _load_facts(member: SelectedSystem) -> Deployment:
 def _list_systems(
     members: Sequence[SelectedSystem], selection: Selection, question: PolicyQuery, risks: AcceptedRisks
 ) -> list[ListedSystem]:
-    answers = _judge_rows([member for member in members if not member.known], question)
+    answers, own_names = _judge_rows([member for member in members if not member.known], question)
     for member in members:
         if member.known:
             judgement = check_reading(member.reading, question, suggest_rule=False)
@@ -99,14 +99,15 @@ def _list_systems(
         accepted = risks.describe(system.id, system.owner, [summarise_problem(problem, answer.findings) for problem in answer.findings])
         owner = "" if system.owner == NO_OWNER else system.owner
         cores = {node.get("name") or placeholder_name(place): node.get(CORES) for place, node in enumerate(system.row.get(NODES, ()), 1)}
-        systems.append(ListedSystem(system.name, owner, answer, system.node_names, accepted=accepted, cores=cores))
+        names = own_names.get(system.id, {})
+        systems.append(ListedSystem(system.name, owner, answer, system.node_names, accepted=accepted, cores=cores, own_names=names))
     return systems
 
 
-def _judge_rows(members: Sequence[SelectedSystem], question: PolicyQuery) -> dict[str, Answer]:
-    """Return the answers of rows of fleets by their ids, judged as one fleet."""
+def _judge_rows(members: Sequence[SelectedSystem], question: PolicyQuery) -> tuple[dict[str, Answer], dict[str, Mapping[str, str]]]:
+    """Return the answers of rows of fleets, judged as one fleet, and their `ListedSystem.own_names`; both by id."""
     if not members:
-        return {}
+        return {}, {}
     rows = [member.system.row for member in members]
     fields = {column.partition("|")[0] for row in rows for column in row}
     columns = [column for column in schema_of(topics=topics_among(fields)) if column.name.partition("|")[0] in fields]
@@ -114,4 +115,5 @@ def _judge_rows(members: Sequence[SelectedSystem], question: PolicyQuery) -> dic
     answering = AnswerCollector(compiled_packs(question), question.as_of, names_releases=True)
     numbers = answering.take(drop_expired_contracts(batch, question.as_of)).tolist()
     answers = answering.answers(report_progress)
-    return {member.system.id: answers[number] for member, number in zip(members, numbers, strict=True)}
+    own_names = {member.system.id: listed.own_names for member, listed in zip(members, answering.list_answered(), strict=False)}
+    return {member.system.id: answers[number] for member, number in zip(members, numbers, strict=True)}, own_names

@@ -19,7 +19,6 @@ from typing import Any, NamedTuple
 from supportable.evidence.read import Reading
 from supportable.facts.deployment import Deployment
 from supportable.facts.fact import Source
-from supportable.facts.field_names import HYPERVISOR_VERSION, NODE_FIELD_OF, OS_MINOR_RELEASE, OS_RELEASE
 from supportable.facts.terms import Term
 from supportable.fleet.planning.configuration_plans import ConfigurationPlan, Outcome, plan_configuration
 from supportable.fleet.planning.configurations import FactCodes
@@ -29,6 +28,7 @@ from supportable.fleet.planning.tasks import last_day
 from supportable.fleet.reports import plan_words
 from supportable.fleet.rows.normal_form import KEY, deployment_with_doubts, topics_among
 from supportable.fleet.rows.terms import without_origin
+from supportable.fleet.workbooks.system_names import NODE_VERSIONS
 from supportable.formatting.numbers import many
 from supportable.plan.make import Planning
 from supportable.plan.schedule.due_dates import without_node_names
@@ -42,11 +42,10 @@ from supportable.serve.storage.database import open_database
 from supportable.serve.storage.knowledge import evidence_from_json
 from supportable.serve.storage.selection import AnsweredSystem, Selection
 from supportable.serve.storage.system_sets import set_id, store_sets
-from supportable.serve.work.fleet_tasks import report_progress
+from supportable.serve.work.worker import report_progress
 
 _REQUEST = Request(reasons=False)
 _NAMES_SHOWN = 5
-_VERSIONS = (OS_RELEASE, OS_MINOR_RELEASE, HYPERVISOR_VERSION, *NODE_FIELD_OF.values())
 
 PageLine = tuple[str, ...]
 """The key of a line: `("due", day)`, `("job", the hosts' release or else the day, *titles of steps)`, or a list's heading and a text."""
@@ -161,7 +160,7 @@ def _group_by_configuration(members: Sequence[SelectedSystem], planning: Plannin
             report_progress(f"{many(number)} read")
         reading = member.reading
         # A plan refers to nodes by position, so two clusters share one only if their older nodes come in the same places.
-        versions = [str([node.values.get(field) for field in _VERSIONS]) for node in reading.deployment.nodes]
+        versions = [str([node.values.get(field) for field in NODE_VERSIONS]) for node in reading.deployment.nodes]
         order = tuple(sorted(range(len(versions)), key=versions.__getitem__))
         configuration = (member.system.summary.status, order, codes.configuration(reading.deployment), _list_terms(reading.deployment))
         key = member.system.id if reading.waivers else configuration
@@ -177,7 +176,7 @@ def _plan(member: SelectedSystem, planning: Planning) -> ConfigurationPlan:
 
 
 def _list_terms(deployment: Deployment) -> tuple[Term, ...]:
-    node_names = [node.name for node in deployment.nodes]
+    node_names = [] if any(program.node for program in deployment.programs) else [node.name for node in deployment.nodes]
     return tuple(without_origin(term, node_names) for term in deployment.terms)
 
 

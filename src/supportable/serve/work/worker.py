@@ -16,10 +16,16 @@ from threading import Thread
 
 from supportable.errors import SupportableError
 from supportable.facts import vocabulary
+from supportable.formatting.numbers import many
 from supportable.serve.refusals import refusal_of
 
 TASK, RESULT, PROGRESS = "+task", "+result", "+progress"
 """The files through which server and worker communicate. No upload can have these names."""
+
+
+def report_progress(so_far: int | str) -> None:
+    """Report to the server how many systems were read, or what the worker is doing."""
+    Path(PROGRESS).write_text(so_far if isinstance(so_far, str) else f"{many(so_far, 'system')} read", encoding="utf-8")
 
 
 def _read_lines() -> Iterator[str]:
