@@ -58,7 +58,7 @@ def search_help(words: list[str], table: CommandTable, width: int) -> str:
         fields = []
     clauses = [(match.clause.id, match.sentence) for match in clauses_about(packs_today(), words)]
     text = " ".join(words)
-    matching_commands = [command for command in commands if _mentions_all(" ".join(command), words)]
+    matching_commands = [command for command in commands if all(word.casefold() in " ".join(command).casefold() for word in words)]
     exit_codes = list(EXIT_CODES.items()) if "exit" in text.casefold().split() else []
     sections = (
         ("Commands", matching_commands, "supportable help"),
@@ -75,10 +75,6 @@ def search_help(words: list[str], table: CommandTable, width: int) -> str:
         if len(matches) > MATCHES_MAX:
             lines += wrap_lines(f"{len(matches) - MATCHES_MAX} more: {command_for_all}", width, 2, 4)
     return "\n".join(lines[1:]) + "\n" if lines else ""
-
-
-def _mentions_all(text: str, words: list[str]) -> bool:
-    return all(word.casefold() in text.casefold() for word in words)
 
 
 def manual_page(table: CommandTable) -> str:

@@ -116,7 +116,6 @@ class FleetQuestion(NamedTuple):
 
     further: tuple[tuple[str, Path], ...] = ()
     """Further inventories with their mappings, which are joined to the first by host name."""
-
     waivers: tuple[Waiver, ...] = ()
 
     @property

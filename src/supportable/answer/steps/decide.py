@@ -166,6 +166,8 @@ def decide_by_rules(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool 
         stack = tuple(row._replace(status=RowStatus.OPEN, issuer="") if release.has_row(row) else row for row in stack)
     gaps = assessment.statuses.gaps if status is Status.NOT_COVERED else ()
     deadlines = () if needs_action(status, problems) else assessment.list_deadlines(as_of)
+    waiver_ends = [end for end in assessment.end_dates_with_programs if end.kind is EndKind.WAIVER] if context.waived else []
+    postponed = dict.fromkeys(postponed_checks(context, (end.postponed for end in waiver_ends if end.postponed)))
 
     # Good news may rest on updates that come with an edition that nobody stated.
     is_in_support = status is Status.SUPPORTED or lone_machine is not None
@@ -189,10 +191,10 @@ def decide_by_rules(assessment: RuleEvaluation, *, as_of: str, needs_rows: bool 
         # What is wrong, and what a purchase or a waiver has lifted.
         problems=tuple(name_lifting_edition(problem, caveats.editions) for problem in problems),
         forbidden_elsewhere=find_forbidden_elsewhere(assessment),
-        passed_checks=(*bought_checks(assessment.evaluated_with_programs.failures), *_list_waived_checks(assessment)),
+        passed_checks=(*bought_checks(assessment.evaluated_with_programs.failures), *_list_waived_checks(assessment), *postponed),
         # How long the status holds.
         ends=tuple(deadline.as_end() for deadline in deadlines),
-        waiver_ends=_list_waiver_ends(assessment),
+        waiver_ends=tuple(end.as_end() for end in waiver_ends),
         expiry=choose_expiry(assessment, status, problems, lone_machine, as_of=as_of),
         covers=assessment.normalised.covers,
         bought_ends={} if skips_own_rows else _list_bought_ends(assessment, as_of),
@@ -319,18 +321,11 @@ def _choose_main_row(by_rules: StackRow, by_package: StackRow) -> StackRow:
     return row._replace(vendor=by_package.vendor, until=by_rules.until and by_package.until)
 
 
-def _list_waiver_ends(assessment: RuleEvaluation) -> tuple[End, ...]:
-    end_dates = assessment.end_dates_with_programs if assessment.context.waived else ()
-    return tuple(end.as_end() for end in end_dates if end.kind is EndKind.WAIVER)
-
-
 def _list_waived_checks(assessment: RuleEvaluation) -> tuple[PassedCheck, ...]:
     checks = list(waived_checks(assessment.context, assessment.evaluated.strict))
     for program in assessment.ruled_programs:
         own_rules = [outcome for outcome in program.assessment.evaluated.strict if outcome.clause.id in program.row.clauses]
         checks += waived_checks(program.assessment.context, own_rules)
-    if assessment.context.waived:
-        checks += postponed_checks(assessment.context, (end.postponed for end in assessment.end_dates_with_programs if end.postponed))
     return tuple(dict.fromkeys(checks))
 
 

@@ -79,9 +79,9 @@ class Joining(NamedTuple):
         lists = {f"Hosts only in {file}": hosts for file, hosts in self.only_in.items()} | {"Not joined": self.ambiguous}
         lists["Conflicts, of which the worse counts"] = [f"{key} on the {texts[0]}" for key, texts in self.conflicts.items()]
         yield f"Joined {many(self.systems)} by name."
-        yield from (
-            f"{title}: {number(len(names))} ({joined(shortened(names, _OTHERS_SHOWN))})." for title, names in lists.items() if names
-        )
+        for title, names in lists.items():
+            if names:
+                yield f"{title}: {number(len(names))} ({joined(shortened(names, _OTHERS_SHOWN))})."
 
 
 class InventoryReport(NamedTuple):

@@ -31,7 +31,6 @@ from supportable.plan.search.requirements import Requirement
 from supportable.plan.search.steps import PlanStep, Solution
 from supportable.policy.engine.clauses import Level
 from supportable.products.applications import PROGRAM_FIELDS
-from supportable.verdict.deciding import FactRef
 from supportable.verdict.judge import Verdict
 from supportable.verdict.words import answer_for_programs, cite_clause
 
@@ -203,7 +202,7 @@ def _path(path: Rollout) -> Json:
         "interruptions": path.cost.interruptions,
         "steps": len(path.steps),
         "detours": list(path.detours),
-        "looks": [_expected_fact(fact_ref, expected) for fact_ref, expected in path.expected_facts],
+        "looks": [{"field": field, "item": item and printable(item), "value": _value(fact)} for (field, item), fact in path.expected_facts],
         "start": _state(path.start),
         "stages": [_stage(stage) for stage in path.stages],
         "deadlines": [{"day": due.day, "do": due.step, "because": list(map(_requirement, due.then))} for due in list_step_deadlines(path)],
@@ -211,11 +210,6 @@ def _path(path: Rollout) -> Json:
         "blocked": [_block(block) for block in path.blocked],
         "beside": _path(path.with_second_machines) if path.with_second_machines is not None else None,
     }
-
-
-def _expected_fact(fact_ref: FactRef, expected: Value | Absence) -> Json:
-    field, item = fact_ref
-    return {"field": field, "item": item and printable(item), "value": _value(expected)}
 
 
 def _block(block: BrokenRule) -> Json:

@@ -89,8 +89,9 @@ def _unify_changes(planner: Planner, choice: Choice) -> Choice:
         values = _list_values_for_change(planner.space, choice, field, fact_refs)
         if len(values) < 2:
             continue
+        possible = [[option.value for option in planner.space.options(fact_ref)] for fact_ref in fact_refs]
         for value in values:
-            if not all(_is_option(planner.space, fact_ref, value) for fact_ref in fact_refs):
+            if not all(value in of_fact for of_fact in possible):
                 continue
             uniform = complete_choice(planner, {**choice, **dict.fromkeys(fact_refs, value)})
             if uniform is not None and planner.cost(uniform) == planner.cost(choice):
@@ -106,7 +107,3 @@ def _list_values_for_change(space: SearchSpace, choice: Choice, field: str, fact
         distances = {option.value: abs(option.value - current) for option in space.options(fact_refs[0]) if isinstance(option.value, int)}
         return [*sorted(distances, key=distances.__getitem__)]
     return sorted({choice[fact_ref] for fact_ref in fact_refs}, key=str, reverse=True)
-
-
-def _is_option(space: SearchSpace, fact_ref: FactRef, value: Value | Absence) -> bool:
-    return any(option.value == value for option in space.options(fact_ref))
