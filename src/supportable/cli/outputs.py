@@ -47,7 +47,8 @@ def _find_role(file: Path, options: argparse.Namespace) -> str:
         return "also given to another option"
     if _is_evidence(file, _option_values(options, "paths")):
         return "part of the evidence"
-    if _is_pack_file(file, _option_values(options, "pack", "names")):
+    pack_parts = (*PACK_PARTS, "pack.yaml", "upkeep.yaml", "sources.lock", "cases/*.yaml")
+    if _is_within(file, _option_values(options, "pack", "names")) and any(map(file.match, pack_parts)):
         return "part of a pack"
     for inventory in _option_values(options, "inventory", "inventories", "later"):
         from supportable.fleet.inventory.formats.opening import list_files
@@ -71,11 +72,6 @@ def _is_among(file: Path, paths: Iterable[str | Path]) -> bool:
 
 def _is_within(file: Path, paths: list[str]) -> bool:
     return any(_is_among(place, paths) for place in (file, *file.parents))
-
-
-def _is_pack_file(file: Path, packs: list[str]) -> bool:
-    parts = (*PACK_PARTS, "pack.yaml", "upkeep.yaml", "sources.lock", "cases/*.yaml")
-    return _is_within(file, packs) and any(map(file.match, parts))
 
 
 def _is_evidence(file: Path, paths: list[str]) -> bool:

@@ -121,9 +121,7 @@ class FleetQuestion(NamedTuple):
     @property
     def title(self) -> str:
         """What reports call the fleet."""
-        if not self.further:
-            return self.inventory
-        return " + ".join(Path(redact(file.inventory)).name for file in self.list_files())
+        return " + ".join(Path(redact(file.inventory)).name for file in self.list_files()) if self.further else self.inventory
 
     def list_files(self) -> list[FleetQuestion]:
         """Return the question for each inventory alone."""

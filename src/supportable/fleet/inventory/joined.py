@@ -6,6 +6,7 @@ kept. All rows are held in memory.
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 from itertools import batched, chain
 from typing import Any
 
@@ -47,7 +48,7 @@ class JoinedFleet(NormalFleet):
         of_terms = {file for file, fleet in fleets.items() if isinstance(fleet, MappedFleet) and fleet.mapping.has_only_terms}
         self.schema, parts = _read_parts({file: fleets[file] for file in sorted(fleets, key=of_terms.__contains__)})
         systems, ambiguous, unapplied = _find_systems(parts, of_terms)
-        readings = [list_readings(system) for system in systems]
+        readings = list(map(partial(list_readings, earlier={}), systems))
         rivals = [row for rows in readings if len(rows) > 1 for row in rows]
         ratings = iter(rate_rows(pyarrow.RecordBatch.from_pylist(rivals, self.schema)) if rivals else ())
         rows = [min(rows, key=lambda _: next(ratings)) if len(rows) > 1 else rows[0] for rows in readings]

@@ -52,8 +52,24 @@ class Part(NamedTuple):
     """The fields from which its mapping infers the usual cluster software."""
 
 
-def list_readings(parts: Sequence[Part]) -> list[Cells]:
-    """Return the row of a system, or one for each of its files if they conflict. The first part has the most nodes, and gives the key."""
+def list_readings(parts: Sequence[Part], earlier: dict[str, list[Cells]]) -> list[Cells]:
+    """Return the row of a system, or one for each of its files if they conflict. The first part has the most nodes, and gives the key.
+
+    Most single machines differ only in their names, so `earlier` keeps their readings.
+    """
+    if len(parts) == 1 or any(len(part.row.get(NODES, ())) != 1 for part in parts):
+        return _merge_each_way(parts)
+    facts = repr([(part.file, _rename(part.row, key="", node="")) for part in parts])
+    if facts not in earlier:
+        earlier[facts] = _merge_each_way(parts)
+    return [_rename(row, key=parts[0].row[KEY], node=parts[0].row[NODES][0]["name"]) for row in earlier[facts]]
+
+
+def _rename(machine: Cells, *, key: str, node: str) -> Cells:
+    return {**machine, KEY: key, NODES: [{**machine[NODES][0], "name": node}]}
+
+
+def _merge_each_way(parts: Sequence[Part]) -> list[Cells]:
     first = _merge_parts(parts, parts[0].file) if len(parts) > 1 else parts[0].row
     other_files = sorted({part.file for part in parts} - {parts[0].file}) if normal_form.list_conflicts(first) else []
     return [first, *(_merge_parts(parts, file) for file in other_files)]

@@ -14,7 +14,6 @@ from supportable.answer.evaluation.evaluator import SharedCache
 from supportable.answer.make import decide_in_context
 from supportable.answer.steps.decide import with_terms
 from supportable.answer.steps.put_into_words import put_into_words
-from supportable.evidence.waiver import Waiver
 from supportable.facts import vocabulary
 from supportable.facts.catalogue import Vocabulary
 from supportable.facts.deployment import Deployment, derive
@@ -24,7 +23,7 @@ from supportable.policy.engine.compile import Compiled, compile_pack
 from supportable.policy.engine.prechecks import build_prechecks, facts_for_selection
 from supportable.policy.engine.topics import add_topic_packs
 from supportable.policy.question import PolicyQuery
-from supportable.verdict.waivers import WaiverStatus, check_waivers
+from supportable.verdict.waivers import check_waivers
 
 Rows = Sequence[Mapping[str, Any]]
 TERM_SETS = "|term sets"
@@ -67,7 +66,8 @@ class RowAnswerer:
             self._shared_cache, self._packs_by_outcomes = SharedCache(), {}
         deployment = derive(deployment._replace(terms=term_sets[0]))
         packs = self._packs_for(deployment)
-        waivers = self._check_waivers(row[WAIVERS], deployment) if row.get(WAIVERS) else ()
+        waivable = [compiled.pack for compiled in add_topic_packs(self._packs, deployment)] if row.get(WAIVERS) else []
+        waivers = check_waivers(row.get(WAIVERS, ()), waivable, deployment.name, PolicyQuery(as_of=self._as_of, known=self._known))
         context_for = partial(context_among_many, packs=packs, memory=self._shared_cache, waivers=waivers)
         # Rows without programs all differ in their facts.
         sharing_key = tuple(packs) if deployment.programs and not deployment.terms and not waivers else None
@@ -83,10 +83,6 @@ class RowAnswerer:
         for terms in term_sets:
             answer = put_into_words(with_terms(decision, terms))
             yield answer._replace(typed_words=answer.typed_words._replace(understood=()))  # No report of a fleet shows that.
-
-    def _check_waivers(self, waivers: Sequence[Waiver], deployment: Deployment) -> tuple[WaiverStatus, ...]:
-        packs = [compiled.pack for compiled in add_topic_packs(self._packs, deployment)]
-        return check_waivers(waivers, packs, deployment.name, PolicyQuery(as_of=self._as_of, known=self._known))
 
     def _packs_for(self, deployment: Deployment) -> list[Compiled]:
         """Return the packs, with a placeholder for each in which no clause can apply, as in `check`."""

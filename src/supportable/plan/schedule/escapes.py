@@ -38,7 +38,8 @@ def _only_escapes(field: str, result: TargetResult) -> bool:
     if field == HYPERVISOR:
         # KVM has fewer rules here than VMware, which does not make a design right on it.
         return not any(_objects_to_platform(rule, {field, *resets}) for rule in rules)
-    if any(_objects_to(rule, field) for rule in rules):
+    required = [_required_by([rule]) for rule in rules]
+    if any(field in fields or not fields for fields in required):  # A rule that requires no field forbids the whole combination.
         return False
     # Other cluster software fixes nothing else, and no release makes machines with different processors alike.
     must_be_alike = {rule.clause.requires.field for rule in rules if isinstance(rule.clause.requires, Same)}
@@ -55,11 +56,6 @@ def _objects_to_platform(rule: Requirement, platform_fields: set[str]) -> bool:
         return True
     # A rule on a setting may name the platform only to exempt other nodes.
     return not rule.clause.effects.sets and not platform_fields.isdisjoint(_required_by([rule]))
-
-
-def _objects_to(rule: Requirement, field: str) -> bool:
-    required = _required_by([rule])
-    return field in required or not required  # A rule that requires no field forbids the whole combination.
 
 
 def _required_by(rules: Iterable[Requirement]) -> set[str]:
