@@ -22,6 +22,7 @@ from supportable.facts.fields import FIELDS, LISTINGS
 from supportable.report import json as json_report
 
 BESIDE = ("upkeep.yaml", "systems.yaml", "scope.yaml", "life-cycle-products.yaml", "life-cycle-overrides.yaml", "ordinary-names.yaml")
+BESIDE += ("help-examples.yaml",)
 """What lies beside the policies and no verdict reads."""
 PACKS = sorted(
     path
